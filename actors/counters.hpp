@@ -59,6 +59,8 @@ struct counters {
   std::atomic<int> others{0};
   /// The node has its share of the partitions.
   std::atomic<bool> leased{false};
+  /// It is in order, but others still hold the rest of its share.
+  std::atomic<bool> awaits_partitions{false};
   engine_meters meters;
   bottleneck_board limited;
   connection_board connections;

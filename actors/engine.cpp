@@ -263,6 +263,8 @@ public:
 
   const std::shared_ptr<outcome_watch> outcomes =
       std::make_shared<outcome_watch>();
+  const std::shared_ptr<store::connection_pool> background_pool =
+      store::connection_pool::make(1, std::chrono::milliseconds{250});
 
 private:
   /// Those before stay where these are none.
@@ -288,6 +290,8 @@ private:
         options_.lease,      options_.log, counters_, options_.version,
         options_.role};
     out.store.pack_successes = options_.pack_successes;
+    out.store.fast_takeover = out.node.fast_takeover = options_.fast_takeover;
+    out.background_pool = background_pool;
     out.reader.log = options_.log;
     out.reader.seed = std::random_device{}();
     out.reader.counters = counters_;
@@ -300,6 +304,7 @@ private:
     out.node.lease_time = options_.lease;
     out.node.heartbeat = options_.heartbeat;
     out.node.takes_leases = options_.takes_leases;
+    out.node.shares_limits = options_.shares_limits && options_.takes_leases;
     out.node.stalled = [this] { return stalled(); };
     out.node.partition.tenants->use_budget(options_.budget);
     out.node.partition.around = real_world();
@@ -377,6 +382,10 @@ bool engine::send_sample(const endpoint_ptr& to, const event_ptr& event,
 
 std::shared_ptr<outcome_watch> engine::outcomes() const {
   return impl_->outcomes;
+}
+
+std::shared_ptr<store::connection_pool> engine::background_pool() const {
+  return impl_->background_pool;
 }
 
 void engine::changed() {

@@ -10,6 +10,7 @@
 #include "core/model.hpp"
 #include "core/retry/outcome_watch.hpp"
 #include "net/http_client.hpp"
+#include "store/connection_pool.hpp"
 #include "store/error.hpp"
 #include "store/history/history.hpp"
 
@@ -48,10 +49,12 @@ struct engine_options {
   /// leases up; not for those who ask the database.
   std::chrono::milliseconds stalled_after{10'000};
   bool takes_leases = true;
+  bool fast_takeover = true;
+  bool shares_limits = false; ///< tenants' limits are for all nodes together
   std::shared_ptr<attempt_budget> budget; ///< null: unlimited
-  std::size_t ingest_connections = 2; ///< 0: takes no events
-  std::size_t query_connections = 2;  ///< 0: answers no questions
-  bool notify = true;                 ///< hears and tells of new events
+  std::size_t ingest_connections = 2;     ///< 0: takes no events
+  std::size_t query_connections = 2;      ///< 0: answers no questions
+  bool notify = true;                     ///< hears and tells of new events
   bool pack_successes = true;
   live_options live;
   log_sink log;
@@ -66,6 +69,7 @@ struct history_status {
   /// Changes that this node has seen.
   std::uint64_t intact = 0;
   std::uint64_t lossy = 0;
+  uuid node = {}; ///< its id in this generation
 };
 
 /// The engine behind plain functions: who holds it need not know of actors.
@@ -120,6 +124,8 @@ public:
   const counters& state() const noexcept { return *counters_; }
   /// For parts of the node that report into it.
   const counters_ptr& shared_state() const noexcept { return counters_; }
+  /// For their periodic work in the database.
+  std::shared_ptr<store::connection_pool> background_pool() const;
   net::http_client_gauges connections() const;
   /// One for each HTTP loop; they live as long as the engine.
   std::vector<const net::http_client_meters*> loops() const;

@@ -79,6 +79,7 @@ using work_list = std::vector<work>;
 using partition_list = std::vector<std::uint16_t>;
 using id_list = std::vector<std::int64_t>;
 using lease_list = std::vector<store::lease>;
+using release_list = std::vector<store::lease_release>;
 using settlement_list = std::vector<store::settlement>;
 using endpoint_list = std::vector<endpoint_ptr>;
 using notice_list = std::vector<store::health_notice>;
@@ -146,14 +147,15 @@ using breaker_actor = caf::typed_actor<
 
 /// Keeps this node's leases on a connection and a thread of its own.
 using lease_store_actor = caf::typed_actor<
-    caf::replies_to<atom::beat, store::standing>::with<store::heartbeat>,
+    caf::replies_to<atom::beat, store::node_report>::with<store::heartbeat>,
     caf::replies_to<atom::acquire, int>::with<lease_list>,
-    caf::replies_to<atom::release, lease_list>::with<bool>,
+    caf::replies_to<atom::release, release_list>::with<bool>,
     caf::replies_to<atom::leave>::with<bool>,
     // This delivery is being handled, with care; 0: none is.
     // False when the lease is another's.
     caf::replies_to<atom::mark, store::lease, std::int64_t>::with<bool>,
-    caf::replies_to<atom::sweep>::with<int>>;
+    // A look at the other nodes, between heartbeats.
+    caf::replies_to<atom::peek>::with<store::node_changes>>;
 
 /// Commits events on a connection and a thread of its own, and answers their
 /// calls. Tells what there is to deliver.
@@ -255,11 +257,13 @@ using ingester_actor = caf::typed_actor< // Calls wait in its inbox.
 using node_supervisor_actor = caf::typed_actor<
     // Give everything back; answers true when nothing was left unfinished.
     caf::replies_to<atom::stop>::with<bool>,
-    // A partition has nothing in flight and nothing unsettled.
-    caf::reacts_to<atom::drained, std::uint16_t>,
+    // A partition has nothing in flight and nothing unsettled, except for these
+    // endpoints and order groups.
+    caf::reacts_to<atom::drained, std::uint16_t, id_list>,
     // New options, for itself and every partition.
     caf::reacts_to<atom::apply, live_options_ptr>,
-    // Internal: the heartbeat; the end of the time that a stop has.
+    // Internal: the timer of heartbeats and looks; the end of the time that a
+    // stop has.
     caf::reacts_to<atom::tick>, caf::reacts_to<atom::leave>>;
 
 /// Answers the API's questions on a connection and a thread of its own.
@@ -314,6 +318,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::notice_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::owned_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::permit)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::read_query)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::release_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::settle_report)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::settlement_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::share_query)
@@ -331,4 +336,5 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::health_move)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::heartbeat)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::lease)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::new_rows)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::standing)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::node_changes)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::store::node_report)

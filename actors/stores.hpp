@@ -33,6 +33,13 @@ struct store_options {
   std::string role = "all"; ///< of this node
   retention_rules retention = {};
   bool pack_successes = true;
+  bool fast_takeover = false;
+
+  store_options pooled_in(std::shared_ptr<store::connection_pool> pool) const {
+    auto out = *this;
+    out.database.pool = std::move(pool);
+    return out;
+  }
 };
 
 /// Each starts a store actor: detached, one connection, no policy. A lost

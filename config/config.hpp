@@ -36,8 +36,8 @@ struct api_config {
   milliseconds body_timeout{30'000};
   milliseconds idle_timeout{60'000};
   std::size_t max_connections = 10'000;
-  std::size_t max_connections_per_client = 0; ///< 0: three quarters of them
-  std::size_t max_buffered_bytes = 0;         ///< 0: derived from `max_body`
+  std::size_t max_connections_per_client = 0;    ///< 0: three quarters of them
+  std::size_t max_buffered_bytes = 0;            ///< 0: derived from `max_body`
   std::vector<std::string> trusted_proxies = {}; ///< CIDR
   std::string tls_certificate = {}; ///< PEM text; empty: plain HTTP
   std::string tls_key = {};         ///< PEM text
@@ -65,6 +65,7 @@ struct ingest_config {
 struct delivery_config {
   milliseconds lease{20'000};
   milliseconds heartbeat{2'000};
+  std::string fast_takeover = "on";    ///< or `off`
   std::string notify = "on";           ///< or `off`
   milliseconds stalled_after{0};       ///< 0: half of the lease, at least 2 s
   std::size_t window = 16'000;         ///< deliveries read and not yet settled
@@ -113,6 +114,7 @@ struct retention_config {
 
 /// On one node, for tenants that have none of their own.
 struct limits_config {
+  std::string scope = "node"; ///< or `cluster`, for attempts
   std::size_t tenant_max_in_flight = 1'000;
   double tenant_rate = 0;        ///< attempts a second; 0: as many as there are
   double tenant_ingest_rate = 0; ///< events a second; 0: the same
@@ -161,7 +163,7 @@ struct config {
   node_config node;
   api_config api;
   listen_config admin{"127.0.0.1", 9090};
-  listen_config incoming; ///< no address: no listener of its own
+  listen_config incoming;            ///< no address: no listener of its own
   std::size_t incoming_max_body = 0; ///< 0: derived from `api.max_body`
   portal_settings portal;
   storage_config storage;

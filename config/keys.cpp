@@ -279,6 +279,10 @@ std::vector<key> keys_of(config& c) {
       {"delivery", "heartbeat",
        "Lease renewal interval; at most a third of the lease.",
        duration_field{&c.delivery.heartbeat, 100ms, 3min}},
+      {"delivery", "fast_takeover",
+       "on: take over from a node 2 s after it loses its database connection,\n"
+       "and at once if it has died on this host. off: wait for its lease.",
+       choice_field{&c.delivery.fast_takeover, {"on", "off"}}},
       {"delivery", "stalled_after",
        "If an event loop or actor stalls for this long, the node becomes not\n"
        "ready and releases its leases. 0s: half the lease, at least 2 s.",
@@ -406,12 +410,15 @@ std::vector<key> keys_of(config& c) {
        "postrider.make_partitions(days). Expired rows are still deleted.",
        choice_field{&c.retention.hold_ddl, {"on", "off"}}, live},
 
+      {"limits", "scope",
+       "Whether a tenant's limits on concurrent attempts and attempts per\n"
+       "second are for each node, or for the cluster. Set it on all nodes.",
+       choice_field{&c.limits.scope, {"node", "cluster"}}},
       {"limits", "tenant_max_in_flight",
-       "Default limit on concurrent attempts per tenant on this node.",
+       "Default limit on concurrent attempts per tenant.",
        count_field{&c.limits.tenant_max_in_flight, 1, 100'000}, live},
       {"limits", "tenant_rate",
-       "Default limit on attempts per second per tenant on this node. 0: no\n"
-       "limit.",
+       "Default limit on attempts per second per tenant. 0: no limit.",
        number_field{&c.limits.tenant_rate, 0, 1'000'000}, live},
       {"limits", "tenant_ingest_rate",
        "Default limit on events per second that a tenant may send to this "

@@ -138,6 +138,8 @@ actors::engine_options engine_options(const config::config& from,
   out.lease = from.delivery.lease;
   out.heartbeat = from.delivery.heartbeat;
   out.stalled_after = stalled_after(from.delivery);
+  out.fast_takeover = from.delivery.fast_takeover == "on";
+  out.shares_limits = from.limits.scope == "cluster";
   out.notify = from.delivery.notify == "on";
   out.pack_successes = from.delivery.pack_successes == "on";
   out.role = from.node.role;

@@ -68,7 +68,8 @@ public:
                        [this] {
                          const auto& state = engine_.state();
                          return state.migrated && state.storage_up;
-                       }},
+                       },
+                       engine_.background_pool()},
         reloader_{std::move(started),
                   {std::move(again),
                    [this](const auto& wanted, const auto& changes) {
@@ -409,7 +410,7 @@ private:
   resource_sync resources_;
   actors::source_supervisor sources_;
   notification_service notifications_;
-  reloader reloader_;                ///< the last: it uses all of them
+  reloader reloader_; ///< the last: it uses all of them
 };
 
 node::node(config::reading started, std::function<config::reading()> again,

@@ -101,9 +101,12 @@ private:
     ingest_->configure(
         config_.limits.tenant_ingest_rate,
         static_cast<std::int64_t>(config_.limits.tenant_daily_bytes));
-    return source_options(accepting, ingest_, lines_.sink(), engine_, [this] {
-      return engine_.state().migrated && !resources_.readiness();
-    });
+    auto out =
+        source_options(accepting, ingest_, lines_.sink(), engine_, [this] {
+          return engine_.state().migrated && !resources_.readiness();
+        });
+    out.wants_share = false;
+    return out;
   }
 
   /// Waits until no source has rows that it could publish now, so that the pass

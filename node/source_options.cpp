@@ -44,6 +44,7 @@ source_options(const config::config& from,
           .log = std::move(log),
           .plan = source_plan(from),
           .generation = [&engine] { return engine.history().generation; },
+          .node = [&engine] { return engine.history().node; },
           .counters = engine.shared_state()};
 }
 

@@ -1,6 +1,7 @@
 #include "actors/connections/prober.hpp"
 
 #include "actors/supervision/metered.hpp"
+#include "store/connection_pool.hpp"
 #include "store/history/history_watch.hpp"
 #include "store/maintenance/login_probe.hpp"
 #include "store/maintenance/space_probe.hpp"
@@ -29,6 +30,11 @@ struct prober_state {
   void round() {
     if (is_replaced())
       return;
+    // A new process accepts the new cluster, and begins a history in it.
+    if (options.database.known->was_upgraded())
+      return give_up("the database was moved to a new cluster by pg_upgrade; "
+                     "start this node again to use it");
+    store::connection_pool::close_idle();
     auto& board = options.counters->connections;
     const auto began = std::chrono::steady_clock::now();
     if (const auto users = board.probe_due(began); !users.empty()) {
@@ -70,14 +76,17 @@ struct prober_state {
 
   pointer self;
   store_options options;
+  std::function<void(std::string)> give_up;
   std::string logged;
   bool cannot_write = false;
 };
 
 prober_actor::behavior_type prober(prober_state::pointer self,
-                                   store_options options) {
+                                   store_options options,
+                                   std::function<void(std::string)> give_up) {
   auto& st = self->state;
   st.options = std::move(options);
+  st.give_up = std::move(give_up);
   self->send(self, atom::tick_v);
   return {
       [&st](atom::tick) { st.round(); },
@@ -86,8 +95,10 @@ prober_actor::behavior_type prober(prober_state::pointer self,
 
 } // namespace
 
-prober_actor spawn_prober(caf::actor_system& system, store_options options) {
-  return system.spawn<caf::detached>(prober, std::move(options));
+prober_actor spawn_prober(caf::actor_system& system, store_options options,
+                          std::function<void(std::string)> give_up) {
+  return system.spawn<caf::detached>(prober, std::move(options),
+                                     std::move(give_up));
 }
 
 } // namespace postrider::actors

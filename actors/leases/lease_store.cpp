@@ -31,18 +31,20 @@ lease_store(metered_pointer<lease_store_actor, lease_store_state> self,
   auto& st = self->state;
   st.leases = std::make_unique<store::leases>(
       options.database, options.node, options.node_name, options.lease_time,
-      options.version, options.role);
+      options.version, options.role, options.fast_takeover);
   st.watch = {lease_store_state::name, options.log, options.counters};
   return {
-      [&st, counters = options.counters](atom::beat, store::standing how) {
+      [&st, counters = options.counters](atom::beat,
+                                         const store::node_report& report) {
         return st.run<store::heartbeat>([&] {
-          return st.leases->beat(how, counters->connections.status().missing);
+          return st.leases->beat(report,
+                                 counters->connections.status().missing);
         });
       },
       [&st](atom::acquire, int count) {
         return st.run<lease_list>([&] { return st.leases->acquire(count); });
       },
-      [&st](atom::release, const lease_list& given) {
+      [&st](atom::release, const release_list& given) {
         return st.run<bool>([&] {
           st.leases->release(given);
           return true;
@@ -57,8 +59,8 @@ lease_store(metered_pointer<lease_store_actor, lease_store_state> self,
       [&st](atom::mark, const store::lease& under, std::int64_t delivery) {
         return st.run<bool>([&] { return st.leases->mark(under, delivery); });
       },
-      [&st](atom::sweep) {
-        return st.run<int>([&] { return st.leases->sweep(); });
+      [&st](atom::peek) {
+        return st.run<store::node_changes>([&] { return st.leases->watch(); });
       },
   };
 }

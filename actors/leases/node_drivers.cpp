@@ -15,6 +15,9 @@ namespace postrider::actors {
 void node_state::drive(const store::lease& lease) {
   auto what = options.partition;
   what.lease = lease;
+  const auto known = mine.find(lease.partition);
+  if (known == mine.end() || !known->second.release)
+    what.attempts = loads.track(lease, now());
   what.begin_before = what.flights->extend(lease, good_until);
   // Half way from `good_until` to the end of the lease.
   what.abort_after = options.lease_time / 10;
@@ -31,8 +34,40 @@ void node_state::drive(const store::lease& lease) {
               "messages, one delivery at a time");
   self->monitor(driver);
   self->send(driver, atom::renew_v, good_until);
-  mine.insert_or_assign(lease.partition, driven{lease, driver, false});
+  auto& one = mine[lease.partition];
+  one.lease = lease;
+  one.driver = driver;
   changed = true;
+}
+
+/// Acts on a lease that a heartbeat has listed.
+void node_state::follow(const store::lease& lease) {
+  const auto known = mine.find(lease.partition);
+  if (known == mine.end()) {
+    if (releasing.contains(lease.partition))
+      return;
+    drive(lease);
+    // Those before this supervisor may have left something in flight.
+    if (stopping || !stuck.empty() || lease.handed_over
+        || options.partition.flights->was_released(lease))
+      begin_drain(mine.at(lease.partition));
+    return;
+  }
+  auto& one = known->second;
+  if (one.release || one.lease.reserved == lease.reserved)
+    return;
+  // What was read while an endpoint was reserved is out of date. For a new
+  // driver all is read again, and it continues the requests in flight.
+  one.lease.reserved = lease.reserved;
+  one.replacing = true;
+  end_actor(one.driver);
+}
+
+void node_state::begin_drain(driven& one, std::optional<uuid> successor) {
+  if (!one.release)
+    one.release = {one.lease, loads.forget(one.lease.partition), {}, successor};
+  self->send(one.driver, atom::drain_v);
+  changed = true; // nothing more is read for it
 }
 
 void node_state::end(const partition_actor& driver) {
@@ -48,24 +83,24 @@ void node_state::down(const caf::down_msg& what) {
       });
   if (place == mine.end())
     return;
-  ++options.partition.counters->restarts;
-  const auto wait = failures.failed(now());
-  if (!wait) {
+  auto& one = place->second;
+  if (!std::exchange(one.replacing, false)) {
+    ++options.partition.counters->restarts;
+    if (!failures.failed(now())) {
+      options.partition.log(level::error, name,
+                            "partition owners exceeded the restart limit");
+      self->quit(caf::exit_reason::unhandled_exception);
+      return;
+    }
     options.partition.log(level::error, name,
-                          "partition owners exceeded the restart limit");
-    self->quit(caf::exit_reason::unhandled_exception);
-    return;
+                          "the owner of partition "
+                              + std::to_string(place->first)
+                              + " failed; restarting it");
   }
-  options.partition.log(level::error, name,
-                        "the owner of partition " + std::to_string(place->first)
-                            + " failed; restarting it");
-  const bool draining = place->second.draining;
-  drive(place->second.lease);
+  drive(one.lease);
   // What was in flight is still brought to its end.
-  if (draining) {
-    place->second.draining = true;
-    self->send(place->second.driver, atom::drain_v);
-  }
+  if (one.release)
+    begin_drain(one);
   publish();
 }
 
@@ -80,7 +115,7 @@ void node_state::publish() {
     return;
   owned_list all;
   for (const auto& [partition, one] : mine)
-    if (!one.draining)
+    if (!one.release)
       all.push_back({partition, one.driver});
   self->send(reader, atom::own_v, std::move(all));
 }

@@ -4,35 +4,80 @@
 #include "core/supervision/caution.hpp"
 #include "core/supervision/fair_share.hpp"
 #include "core/supervision/lease_spread.hpp"
+#include "core/supervision/lock_watch.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace postrider::actors {
 
-void node_state::beat() {
-  // One of before the plan was changed comes for nothing.
-  if (left || now() < next_beat)
+void node_state::tick() {
+  if (left)
     return;
-  plan_beat();
+  const auto due = timer.take(options.heartbeat, options.takes_leases, now());
+  self->delayed_send(self, due.next - now(), atom::tick_v);
+  if (due.heartbeat
+      || (due.look && shares && !out_of_touch && shares->is_negotiating()))
+    beat();
+  if (due.look) {
+    may_repeat = true;
+    look();
+  }
+}
+
+void node_state::beat() {
   if (now() >= good_until) // they may be another's by now
-    options.partition.counters->leased = false;
+    fail_readiness();
   watch_progress();
   ask();
 }
 
-/// What others do because of this node's heartbeat, and this one because of
-/// theirs, should be done within one: so it comes a little early, and sooner
-/// while there is something to wait for.
-std::chrono::milliseconds node_state::pause() const {
-  return hungry ? std::max<std::chrono::milliseconds>(
-             options.heartbeat / 8, std::chrono::milliseconds{50})
-                : options.heartbeat * 7 / 8;
+void node_state::fail_readiness() {
+  options.partition.counters->leased = false;
+  options.partition.counters->awaits_partitions = false;
 }
 
-void node_state::plan_beat() {
-  next_beat = now() + pause();
-  self->delayed_send(self, pause(), atom::tick_v);
+void node_state::look() {
+  if (std::exchange(looking, true))
+    return;
+  self->request(store, options.lease_time, atom::peek_v)
+      .then(
+          [this, asked = now()](const store::node_changes& got) {
+            looking = false;
+            if (got.same_session)
+              confirm_lock(asked);
+            else
+              doubt_lock();
+            for (const auto& [other, is_dead] : got.revoked)
+              options.partition.log(
+                  level::warn, name,
+                  "ended the lease of node " + other
+                      + (is_dead ? ", whose process has died"
+                                 : ", which has lost its database connection"));
+            if (!got.same_session || got.changed || !got.revoked.empty())
+              ask();
+          },
+          [this](const caf::error&) { // the next heartbeat reports it
+            looking = false;
+            doubt_lock();
+          });
+}
+
+void node_state::confirm_lock(time_point asked) {
+  timer.succeeded();
+  if (!options.fast_takeover)
+    return;
+  const auto was = options.partition.flights->allow_starts(asked + lock_grace);
+  if (now() >= was)
+    for (const auto& [partition, one] : mine)
+      self->send(one.driver, atom::renew_v, good_until);
+}
+
+void node_state::doubt_lock() {
+  timer.failed(now());
+  if (options.fast_takeover)
+    options.partition.flights->allow_starts({});
 }
 
 void node_state::watch_progress() {
@@ -50,7 +95,8 @@ void node_state::watch_progress() {
   stuck = std::move(now_stuck);
   if (stuck.empty() || stopping)
     return;
-  options.partition.counters->leased = false;
+  fail_readiness();
+  joining = true;
   shed(active());
   publish();
 }
@@ -69,7 +115,11 @@ void node_state::ask() {
   const auto how = standing();
   // Counted from before the question: the database's renewal is later.
   const auto asked = now();
-  self->request(store, options.lease_time, atom::beat_v, how)
+  store::node_report report{how, joining, loads.measure(asked)};
+  report.sweeps = !out_of_touch && !was_away() && asked >= acquire_from;
+  if (shares)
+    report.claims = shares->claims(asked);
+  self->request(store, options.lease_time, atom::beat_v, std::move(report))
       .then(
           [this, asked, how](const store::heartbeat& got) {
             beating = false;
@@ -78,6 +128,7 @@ void node_state::ask() {
           [this](const caf::error& fault) {
             beating = false;
             out_of_touch = true;
+            doubt_lock();
             options.partition.counters->connections.heartbeat_failed();
             reaches_store(!is_outage(fault));
             options.partition.log(level::warn, name,
@@ -95,9 +146,13 @@ void node_state::answered(time_point asked, store::standing how,
     renewed(asked, got);
     knows_leases = true;
   }
+  // Only now, when it knows which partitions others have taken meanwhile.
+  confirm_lock(asked);
   leave_if_done();
   // It has begun to stop, or moves again, while this was on its way.
-  if (told != standing())
+  // News of its shares is repeated once for each look at most.
+  if (told != standing()
+      || (shares && shares->has_news() && std::exchange(may_repeat, false)))
     ask();
 }
 
@@ -140,17 +195,14 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
   meters().renewed.add(got.held.size());
   compare_clocks(got);
   drop_lost(got.held);
+  has_older_node = got.has_older_node;
+  if (shares)
+    shares->divide(
+        got.claims, got.rank,
+        std::chrono::floor<std::chrono::milliseconds>(
+            options.partition.counters->database_now().time_since_epoch()));
   for (const auto& lease : got.held)
-    if (!mine.contains(lease.partition)
-        && !releasing.contains(lease.partition)) {
-      if (options.partition.flights->was_released(lease)) {
-        give({lease});
-        continue;
-      }
-      drive(lease);
-      // Those before this supervisor may have left something in flight.
-      mine.at(lease.partition).draining = stopping || !stuck.empty();
-    }
+    follow(lease);
   meters().careful =
       std::count_if(got.held.begin(), got.held.end(), [](const auto& one) {
         return one.crashes >= careful_after;
@@ -158,7 +210,7 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
   good_since(asked);
   for (const auto& [partition, one] : mine) {
     self->send(one.driver, atom::renew_v, good_until);
-    if (one.draining)
+    if (one.release)
       self->send(one.driver, atom::drain_v);
   }
   // Each word that somebody acts on is said once more with each heartbeat, as
@@ -167,8 +219,6 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
   if (!stopping && stuck.empty())
     balance(got);
   publish();
-  self->request(store, options.lease_time, atom::sweep_v)
-      .then([](int) {}, [](const caf::error&) {});
 }
 
 void node_state::compare_clocks(const store::heartbeat& got) {
@@ -200,6 +250,8 @@ void node_state::drop_lost(const lease_list& held) {
     options.partition.log(level::warn, name,
                           "lost partition " + std::to_string(place->first));
     meters().lost.add();
+    joining = true;
+    loads.forget(place->first);
     options.partition.flights->abandon(one.lease);
     end(one.driver);
     place = mine.erase(place);
@@ -213,7 +265,7 @@ void node_state::balance(const store::heartbeat& got) {
         drain ? "draining: releasing all leases and acquiring none"
               : "drain cancelled");
   if (drain || !options.takes_leases || got.yields) {
-    hungry = false;
+    joining = true;
     shed(active());
     options.partition.counters->leased = true; // all that it should have
     return;
@@ -223,9 +275,15 @@ void node_state::balance(const store::heartbeat& got) {
   const auto available = acquire_limit(got.free, active(), got.held_by_others);
   if (change > 0 && available > 0)
     acquire(std::min(change, available));
-  if (!std::exchange(hungry, change > available) && hungry)
-    plan_beat();
-  shed(-change);
+  else
+    options.partition.counters->awaits_partitions = change > 0;
+  // Otherwise counts may differ, because partitions have moved for their load.
+  if (joining || got.other_is_joining || got.has_older_node)
+    shed(-change);
+  else
+    for (const auto& move : loads.moves(got, 2 * options.heartbeat, now()))
+      begin_drain(mine.at(move.partition), move.to);
+  joining = joining && change > 0;
   // One that has had its share stays ready while there is more to be had: when
   // a node leaves, all the others would else be unready at once.
   if (change <= 0)
@@ -235,27 +293,30 @@ void node_state::balance(const store::heartbeat& got) {
 int node_state::active() const {
   return static_cast<int>(
       std::count_if(mine.begin(), mine.end(),
-                    [](const auto& item) { return !item.second.draining; }));
+                    [](const auto& item) { return !item.second.release; }));
 }
 
 void node_state::shed(int count) {
-  const int total = active();
-  int index = 0;
+  std::map<int, driven*, std::greater<>> kept;
   for (auto& [partition, one] : mine)
-    if (!one.draining && !is_evenly_spaced(index++, total - count, total)) {
-      one.draining = true;
-      self->send(one.driver, atom::drain_v);
-      changed = true; // nothing more is read for it
-    }
+    if (!one.release)
+      kept.emplace(spread_order(partition), &one);
+  for (const auto& [order, one] : kept)
+    if (count-- > 0)
+      begin_drain(*one);
+}
+
+bool node_state::was_away() const {
+  return (out_of_touch || in_touch != time_point{})
+         && now() >= in_touch + options.lease_time / 2;
 }
 
 /// What kept this node from the database may have kept the others from it: as
 /// soon as they are back they renew what has expired meanwhile, and write what
 /// they know. Whoever took it from them before would send it again (G6).
 void node_state::note_return() {
+  const bool away = was_away();
   const bool failed = std::exchange(out_of_touch, false);
-  const bool known = failed || in_touch != time_point{};
-  const bool away = known && now() >= in_touch + options.lease_time / 2;
   // The others may not have come back either before it was away once more.
   const bool still = failed && in_touch < acquire_from;
   in_touch = now();
@@ -265,8 +326,10 @@ void node_state::note_return() {
 }
 
 void node_state::acquire(int count) {
-  if (now() < acquire_from)
+  if (now() < acquire_from) {
+    options.partition.counters->awaits_partitions = true;
     return;
+  }
   self->request(store, options.lease_time, atom::acquire_v, count)
       .then(
           [this](const lease_list& got) {
@@ -277,7 +340,8 @@ void node_state::acquire(int count) {
                                         + std::to_string(got.size())
                                         + " partitions");
             if (stopping || drain || !stuck.empty()) {
-              give(got);
+              for (const auto& lease : got)
+                give({lease, lease.load});
               return;
             }
             // `good_until` stays: these are good for longer, but those that

@@ -7,34 +7,42 @@
 
 namespace postrider::actors {
 
-void node_state::drained(std::uint16_t partition) {
+void node_state::drained(std::uint16_t partition, const id_list& busy) {
   const auto place = mine.find(partition);
   // One that has said so twice may have a successor by now.
-  if (place == mine.end() || place->second.driver != self->current_sender())
+  if (place == mine.end() || place->second.driver != self->current_sender()
+      || !place->second.release)
     return;
+  if (!busy.empty() && has_older_node)
+    return;
+  place->second.release->busy = busy;
+  const auto release = *place->second.release;
+  if (!busy.empty())
+    return give(release);
   end(place->second.driver);
-  const auto lease = place->second.lease;
   mine.erase(place);
   publish();
-  give({lease});
+  give(release);
   leave_if_done();
 }
 
-void node_state::give(const lease_list& leases) {
-  // A heartbeat that is on its way may still list them.
-  meters().released.add(leases.size());
-  unlogged_releases += leases.size();
-  const auto drains = [](const auto& one) { return one.second.draining; };
+void node_state::give(const store::lease_release& what) {
+  if (what.busy.empty()) {
+    meters().released.add();
+    ++unlogged_releases;
+  }
+  const auto drains = [](const auto& one) {
+    return one.second.release && one.second.release->busy.empty();
+  };
   if (unlogged_releases > 0 && std::ranges::none_of(mine, drains))
     options.partition.log(
         level::info, name,
         "releasing partition leases: "
             + std::to_string(std::exchange(unlogged_releases, 0)));
-  for (const auto& one : leases) {
-    releasing.insert(one.partition);
-    options.partition.flights->note_release(one);
-  }
-  returning.insert(returning.end(), leases.begin(), leases.end());
+  // A heartbeat that is on its way may still list it.
+  releasing.insert(what.what.partition);
+  options.partition.flights->note_release(what.what);
+  returning.push_back(what);
   give_next();
 }
 
@@ -45,7 +53,9 @@ void node_state::give_next() {
   const auto leases = std::exchange(returning, {});
   const auto done = [this, leases] {
     for (const auto& one : leases)
-      releasing.erase(one.partition);
+      releasing.erase(one.what.partition);
+    for (const auto& one : returning)
+      releasing.insert(one.what.partition);
     giving = false;
     give_next();
   };
@@ -66,14 +76,11 @@ caf::result<bool> node_state::stop() {
   if (std::exchange(stopping, true))
     return stopped.back();
   self->delayed_send(self, options.stop_within, atom::leave_v);
-  hungry = false;
   // At once, so that the others don't count this node any more.
   ask();
   self->send(reader, atom::own_v, owned_list{});
-  for (auto& [partition, one] : mine) {
-    one.draining = true;
-    self->send(one.driver, atom::drain_v);
-  }
+  for (auto& [partition, one] : mine)
+    begin_drain(one);
   leave_if_done();
   return stopped.back();
 }
@@ -89,7 +96,7 @@ void node_state::leave_if_done() {
 void node_state::leave(bool clean) {
   if (std::exchange(left, true))
     return;
-  options.partition.counters->leased = false;
+  fail_readiness();
   for (const auto& [partition, one] : mine)
     end(one.driver);
   // What is known is written while its lease is held: another node would

@@ -25,13 +25,17 @@ node_supervisor(node_ptr self, node_options options, lease_store_actor store,
   st.reader = std::move(reader);
   st.health = std::move(health);
   st.workers = std::move(workers);
+  if (st.options.shares_limits)
+    st.shares.emplace(st.options.partition.tenants);
   self->set_down_handler([&st](caf::down_msg& what) { st.down(what); });
   self->send(self, atom::tick_v);
   return {
       [&st](atom::stop) { return st.stop(); },
-      [&st](atom::drained, std::uint16_t partition) { st.drained(partition); },
+      [&st](atom::drained, std::uint16_t partition, const id_list& busy) {
+        st.drained(partition, busy);
+      },
       [&st](atom::apply, const live_options_ptr& fresh) { st.apply(fresh); },
-      [&st](atom::tick) { st.beat(); },
+      [&st](atom::tick) { st.tick(); },
       [&st](atom::leave) { st.leave(false); },
   };
 }

@@ -18,7 +18,9 @@ void delivery_intake::admit(const work_list& rows) {
     missing_.erase(what.row.id);
     if (lease_.is_draining() || deliveries_.contains(what.row.id))
       continue;
-    if (restart_.is_outdated(what.row)) {
+    if (lease_.is_reserved(what.row.endpoint, what.to.get())) {
+      reserved_[what.row.endpoint].push_back(what.row.id);
+    } else if (restart_.is_outdated(what.row)) {
       returned_.push_back(what.row.id);
       streams_.note_open(what); // its outcome may have been a failure
     } else if (!end_if_poison(what)) {
@@ -28,6 +30,15 @@ void delivery_intake::admit(const work_list& rows) {
   }
   context_.handling = 0;
   return_rows();
+  park_reserved();
+}
+
+/// They stay parked until this actor is replaced, when the reservation ends.
+void delivery_intake::park_reserved() {
+  for (auto& [endpoint, rows] : std::exchange(reserved_, {}))
+    context_.self->send(context_.peers.reader, atom::gate_v,
+                        gate_change{context_.options.lease.partition, endpoint,
+                                    read_gate::park, std::move(rows)});
 }
 
 void delivery_intake::admit(const work& what) {

@@ -3,6 +3,7 @@
 #include "actors/partition/partition_lease.hpp"
 #include "actors/partition/strict_streams.hpp"
 
+#include <map>
 #include <set>
 
 namespace postrider::actors {
@@ -15,7 +16,7 @@ public:
   delivery_intake(partition_context& context, lines& queues,
                   endpoint_gates& gates, delivery_table& deliveries,
                   outcome_writer& outcomes, circuit_breakers& breakers,
-                  strict_streams& streams, const partition_lease& lease,
+                  strict_streams& streams, partition_lease& lease,
                   const restart_recovery& restart)
       : context_{context},
         queues_{queues},
@@ -47,6 +48,7 @@ private:
   void end_unsent(const work& what, const settlement_plan& plan);
   bool end_refused(const auto& is_candidate);
   void return_rows();
+  void park_reserved();
 
   partition_context& context_;
   lines& queues_;
@@ -55,9 +57,10 @@ private:
   outcome_writer& outcomes_;
   circuit_breakers& breakers_;
   strict_streams& streams_;
-  const partition_lease& lease_;
+  partition_lease& lease_;
   const restart_recovery& restart_;
-  id_list returned_;               ///< until `return_rows`
+  id_list returned_;                         ///< until `return_rows`
+  std::map<std::int64_t, id_list> reserved_; ///< until `park_reserved`
   std::set<std::int64_t> missing_; ///< asked about, and absent a tick ago
 };
 

@@ -20,7 +20,7 @@ namespace postrider::actors {
 struct flights {
   std::vector<open_attempt> open;
   std::shared_ptr<attempt_inbox> inbox;
-  std::int64_t tickets = 0; ///< the last one that was given out
+  std::int64_t tickets = 0;     ///< the last one that was given out
   endpoint_list endpoints = {}; ///< the latest versions of those in `open`
 };
 
@@ -54,11 +54,18 @@ public:
   std::shared_ptr<const std::atomic<std::int64_t>>
   extend(const store::lease& under, time_point until);
 
+  /// No attempt starts after `until`, under any lease. Requests in flight go
+  /// on. Returns the previous time.
+  time_point allow_starts(time_point until) {
+    return starts_until_.exchange(until);
+  }
+  bool allows_start(time_point now) const { return now < starts_until_.load(); }
+
   /// The lease is lost: its requests are aborted and their results dropped.
   void abandon(const store::lease& lost);
 
   /// A release can commit after it timed out or its supervisor crashed, so a
-  /// lease is never used again once its release was requested.
+  /// lease only drains once its release was requested.
   void note_release(const store::lease& given);
   bool was_released(const store::lease& held) const;
 
@@ -98,6 +105,7 @@ private:
     std::int64_t extended = 0; ///< the epoch of `begin_before`
   };
 
+  std::atomic<time_point> starts_until_{time_point::max()};
   mutable std::mutex mutex_;
   std::map<std::uint16_t, place> places_;
   std::optional<std::uint16_t> turn_;

@@ -142,6 +142,8 @@ void partition_state::clock(const clock_list& notices) {
   if (lease.is_draining())
     return;
   for (const auto& [to, held] : notices) {
+    if (lease.is_reserved(to->id, to.get()))
+      continue;
     breakers.gate_of(to);
     intake.update(to);
     if (const auto* of = gates.find(to->id))

@@ -57,7 +57,9 @@ struct partition_options {
   std::shared_ptr<const std::atomic<std::int64_t>> begin_before = {};
   /// Requests still in flight this much later are aborted.
   std::chrono::milliseconds abort_after{0};
-  std::shared_ptr<tracing::tracer> tracer = {}; ///< null: tracing is off
+  /// Counts the attempts that it starts; may be null.
+  std::shared_ptr<std::atomic<std::uint64_t>> attempts = {};
+  std::shared_ptr<tracing::tracer> tracer = {};     ///< null: tracing is off
   std::optional<payload_store_actor> payloads = {}; ///< for large payloads
 };
 

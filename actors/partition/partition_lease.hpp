@@ -3,12 +3,20 @@
 #include "actors/partition/delivery_table.hpp"
 #include "actors/partition/partition_context.hpp"
 
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <set>
+
 namespace postrider::actors {
 
-/// Whether the lease lets attempts start, and the drain before its release.
+/// Which attempts the lease lets start, and the drain before its release.
 class partition_lease {
 public:
-  partition_lease(const partition_context& context, lines& queues,
+  /// A drain waits this long for requests before it reports them as busy.
+  static constexpr std::chrono::milliseconds drain_patience{200};
+
+  partition_lease(partition_context& context, lines& queues,
                   delivery_table& deliveries, const restart_recovery& restart)
       : context_{context},
         queues_{queues},
@@ -16,39 +24,35 @@ public:
         restart_{restart} {}
 
   bool allows_start() const {
-    return !draining_ && context_.now() < good_until_;
+    const auto now = context_.now();
+    return !is_draining() && now < good_until_
+           && context_.options.flights->allows_start(now);
   }
-  bool is_draining() const { return draining_; }
+  bool is_draining() const { return drain_began_.has_value(); }
   void renew(time_point until) { good_until_ = until; }
 
-  /// The supervisor repeats this until it has heard the report.
-  void drain() {
-    draining_ = true;
-    reported_ = false;
-    for (const auto& row : queues_.clear())
-      deliveries_.release(deliveries_.at(row.id));
-    report_if_drained();
-  }
+  /// Whether a former owner may be sending to the endpoint or its order group.
+  /// Once true, it stays so. `to` may be null.
+  bool is_reserved(std::int64_t id, const endpoint* to);
 
-  void report_if_drained() {
-    if (!draining_ || reported_ || !restart_.entered()
-        || queues_.in_flight() > 0)
-      return;
-    // The outcomes must be recorded before another node reads.
-    if (context_.options.outcomes->tell_when_written(context_.self))
-      return;
-    reported_ = true;
-    context_.self->send(context_.peers.supervisor, atom::drained_v,
-                        context_.options.lease.partition);
-  }
+  /// The supervisor repeats this until it has heard the report.
+  void drain();
+  /// Tells the supervisor which endpoints still have requests in flight, once
+  /// all earlier outcomes are recorded: another node may then read the rest.
+  void report_if_drained();
 
 private:
-  const partition_context& context_;
+  id_list busy_scopes() const;
+
+  partition_context& context_;
   lines& queues_;
   delivery_table& deliveries_;
   const restart_recovery& restart_;
   time_point good_until_{};
-  bool draining_ = false;
+  std::set<std::int64_t> reserved_; ///< the endpoints that were found to be
+  std::optional<time_point> drain_began_;
+  std::optional<id_list> busy_;
+  std::uint64_t awaited_outcomes_ = 0; ///< the box's position as of `busy_`
   bool reported_ = false;
 };
 

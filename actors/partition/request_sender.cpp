@@ -86,6 +86,8 @@ void request_sender::start(open_attempt& leader, bool alone) {
   if (leader.probe)
     of.probed = of.word.probe;
   const auto& options = context_.options;
+  if (options.attempts)
+    options.attempts->fetch_add(members_.size(), std::memory_order_relaxed);
   http_job job{
       {std::move(request), what.to,
        to.connect_timeout.count() > 0 ? to.connect_timeout

@@ -147,11 +147,12 @@ std::optional<settler_actor> outcome_box::unheard() const {
   return told_ && !waiting_.empty() ? settler_ : std::nullopt;
 }
 
-bool outcome_box::tell_when_written(const partition_actor& driver) {
+bool outcome_box::tell_when_written(const partition_actor& driver,
+                                    std::uint64_t count) {
   const std::lock_guard lock{mutex_};
-  if (ended_ >= came_)
+  if (ended_ >= count)
     return false;
-  draining_.emplace(came_, driver);
+  draining_.emplace(count, driver);
   return true;
 }
 

@@ -36,9 +36,9 @@ public:
   std::optional<std::int64_t> requeue_rejected(std::size_t most);
   /// That batch is written, or given up. Returns whom to send `drain`.
   std::vector<partition_actor> done(time_point now);
-  /// A driver that drains wants to know when all that came so far is written;
-  /// false when it is.
-  bool tell_when_written(const partition_actor& driver);
+  /// A driver that drains wants to know when the first `count` outcomes are
+  /// written; false when they are.
+  bool tell_when_written(const partition_actor& driver, std::uint64_t count);
   /// From now on the settler is told again, once `enough` outcomes wait.
   void heard(std::size_t enough = 1);
   /// Whether an endpoint has so many waiting that no more can be read for it.

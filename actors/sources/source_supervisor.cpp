@@ -92,6 +92,7 @@ bool source_supervisor::supervise(const source_plan& plan) {
   try {
     for (const auto& source : plan.sources)
       renew(source, plan);
+    request_share(plan);
     for (auto at = entries_.begin(); at != entries_.end();) {
       if (at->second.worker || find_source(plan, at->first)) {
         ++at;
@@ -145,7 +146,8 @@ void source_supervisor::renew(const source_settings& source,
   // Counted from before the request, so it passes before the lease expires.
   const auto deadline =
       std::chrono::steady_clock::now() + options_.lease * 4 / 5;
-  const auto previous = std::exchange(one.lease, store_.renew(source, status));
+  const auto previous =
+      std::exchange(one.lease, store_.renew(source, status, options_.node()));
   if (previous.has_value() != one.lease.has_value())
     options_.log(previous ? level::warn : level::info, "source",
                  source.name
@@ -154,6 +156,8 @@ void source_supervisor::renew(const source_settings& source,
     return one.worker->stop();
   if (!one.lease)
     return;
+  if (one.lease->is_requested)
+    return hand_over(source.name, one);
   if (!one.worker) {
     one.settings = source;
     one.rules = plan.rules;
@@ -173,6 +177,31 @@ void source_supervisor::renew(const source_settings& source,
   one.worker->extend(deadline);
   if (one.lease->requests > 0)
     one.worker->notify_of_requests();
+}
+
+void source_supervisor::request_share(const source_plan& plan) {
+  std::vector<std::string> others;
+  for (const auto& source : plan.sources)
+    if (!entries_[source.name].lease)
+      others.push_back(source.name);
+  if (options_.wants_share && !others.empty())
+    store_.request_one_of(others);
+}
+
+/// A worker that is still busy is interrupted at the next heartbeat.
+void source_supervisor::hand_over(const std::string& source, entry& one) {
+  using namespace std::chrono_literals;
+  if (one.worker) {
+    if (!one.worker->stopping())
+      one.worker->stop();
+    if (!one.worker->finished(std::chrono::steady_clock::now() + 150ms))
+      return;
+    one.worker.reset();
+  }
+  store_.release(source);
+  one.lease.reset();
+  options_.log(level::info, "source",
+               source + ": lease released to a node with fewer sources");
 }
 
 void source_supervisor::publish_readings(const source_plan& plan) {

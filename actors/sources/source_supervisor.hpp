@@ -37,6 +37,10 @@ struct source_supervisor_options {
   source_plan plan;
   /// Workers are replaced when it changes: see `history_status::generation`.
   std::function<std::uint64_t()> generation = [] { return 0; };
+  /// The node's current id.
+  std::function<uuid()> node = [] { return uuid{}; };
+  /// It asks nodes that have more sources to release some.
+  bool wants_share = true;
   counters_ptr counters = std::make_shared<actors::counters>();
 };
 
@@ -81,6 +85,8 @@ private:
   bool supervise(const source_plan& plan);
   void stop_outdated_workers(const source_plan& plan);
   void renew(const source_settings& source, const source_plan& plan);
+  void request_share(const source_plan& plan);
+  void hand_over(const std::string& source, entry& one);
   void publish_readings(const source_plan& plan);
   void release_all();
 

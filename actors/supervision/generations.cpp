@@ -125,8 +125,12 @@ history_status generations::status() const {
   const auto watch = store::history_watch::of(database);
   if (!watch)
     return {};
-  return {watch->generation(), watch->current(), database.known->refusal(),
-          intact_, lossy_};
+  return {watch->generation(),
+          watch->current(),
+          database.known->refusal(),
+          intact_,
+          lossy_,
+          store_.node};
 }
 
 } // namespace postrider::actors

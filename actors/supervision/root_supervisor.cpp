@@ -12,6 +12,7 @@
 #include "actors/supervision/metered.hpp"
 #include "actors/workers/http_worker.hpp"
 #include "core/supervision/restarts.hpp"
+#include "store/connection_pool.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>
@@ -70,7 +71,7 @@ struct root_state {
       return;
     }
     if (!janitor)
-      janitor = watch(spawn_janitor(self->system(), options.store));
+      janitor = watch(spawn_janitor(self->system(), background()));
     self->request(*janitor, seconds{60}, atom::start_v)
         .then([this](bool) { spawn_all(); },
               [this](const caf::error& fault) { wait_for_storage(fault); });
@@ -102,8 +103,9 @@ struct root_state {
     pause = milliseconds{100};
     auto& system = self->system();
     const auto& store = options.store;
-    const auto health = watch(
-        spawn_health_store(system, store, options.node.partition.tenants));
+    const auto health = watch(spawn_health_store(
+        system, store.pooled_in(health_pool),
+        options.node.takes_leases ? options.node.partition.tenants : nullptr));
     auto reading = options.reader;
     reading.health = health;
     reading.flights = options.node.partition.flights;
@@ -124,6 +126,10 @@ struct root_state {
     spawn_services();
     // Last, so that the node is not ready before it can accept requests.
     options.store.counters->migrated = true;
+  }
+
+  store_options background() const {
+    return options.store.pooled_in(options.background_pool);
   }
 
   outcome_box& outcomes() { return *options.node.partition.outcomes; }
@@ -147,7 +153,7 @@ struct root_state {
     auto& system = self->system();
     const auto& store = options.store;
     std::vector<ingest_store_actor> stores;
-    auto ingest = store;
+    auto ingest = store.pooled_in(store::connection_pool::make(1));
     ingest.database.statement_timeout = options.ingester.patience;
     spawn_bell();
     for (std::size_t i = 0; i < options.ingest_connections; ++i)
@@ -157,22 +163,28 @@ struct root_state {
         watch(spawn_ingester(system, options.ingester, std::move(stores)),
               part::service);
     std::vector<query_store_actor> queries;
+    const auto catalog = store.pooled_in(store::connection_pool::make(1));
     for (std::size_t i = 0; i < options.query_connections; ++i)
-      queries.push_back(watch(
-          spawn_query_store(system, store, options.questions), part::service));
+      queries.push_back(
+          watch(spawn_query_store(system, catalog, options.questions),
+                part::service));
     options.questions->open(std::move(queries));
-    watch(spawn_prober(system, store), part::service);
-    watch(spawn_sampler(system, store, options.sample_every), part::service);
-    tallies = watch(spawn_tally_store(system, store, options.settler.tallies),
-                    part::service);
+    watch(spawn_prober(system, store, options.give_up), part::service);
+    watch(spawn_sampler(system, store.pooled_in(health_pool),
+                        options.sample_every),
+          part::service);
+    tallies =
+        watch(spawn_tally_store(system, background(), options.settler.tallies),
+              part::service);
     const root_supervisor_actor here = self;
     const auto wake_readers = [here, ring = options.ingester.ring] {
       caf::anon_send(here, atom::wake_v);
       ring();
     };
-    replays =
-        watch(spawn_replay_store(system, store, wake_readers), part::service);
-    watch(spawn_schedule_store(system, store, wake_readers), part::service);
+    replays = watch(spawn_replay_store(system, background(), wake_readers),
+                    part::service);
+    watch(spawn_schedule_store(system, background(), wake_readers),
+          part::service);
   }
 
   void spawn_bell() {
@@ -345,6 +357,9 @@ struct root_state {
 
   root_ptr self;
   root_options options;
+  /// For the health store and the sampler.
+  std::shared_ptr<store::connection_pool> health_pool =
+      store::connection_pool::make(1, milliseconds{100});
   std::vector<child> children;
   std::optional<janitor_actor> janitor;
   std::optional<reader_actor> reader;

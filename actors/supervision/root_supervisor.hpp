@@ -16,6 +16,8 @@ namespace postrider::actors {
 
 struct root_options {
   store_options store;
+  /// For the sessions of maintenance and statistics; null: each has its own.
+  std::shared_ptr<store::connection_pool> background_pool;
   reader_options reader;
   settler_options settler;
   ingester_options ingester;

@@ -59,6 +59,10 @@ const shape node_shown{
      {"heartbeat_at", a_time, "", always},
      {"silent_seconds", a_number, "Seconds since the last heartbeat.", always},
      {"leases", a_count, "Number of partitions the node owns.", always},
+     {"load", a_number,
+      "Attempts per second, averaged over about ten seconds. 0 for a node of "
+      "release 0.3.0 or earlier.",
+      always},
      {"clock_ahead_seconds", a_number, "Clock skew relative to the database.",
       always}}};
 

@@ -11,6 +11,8 @@
 #include "core/http/url.hpp"
 #include "core/payload_lifetime.hpp"
 
+#include <cmath>
+
 namespace postrider::api {
 
 namespace {
@@ -288,6 +290,7 @@ void write_node(json_writer& out, const store::node_row& row) {
   write_time(out, "heartbeat_at", row.heartbeat_at);
   out.key("silent_seconds").seconds(row.silent.count());
   out.key("leases").number(row.leases);
+  out.key("load").decimal(std::round(row.load * 10) / 10);
   out.key("clock_ahead_seconds").seconds(row.clock_ahead.count());
   out.end_object();
 }

@@ -22,7 +22,8 @@ int list_nodes(const client_options& options) {
                    {"VERSION", "version"},
                    {"STARTED", "started_at"},
                    {"HEARTBEAT", "heartbeat_at"},
-                   {"ID", "id"}}};
+                   {"ID", "id"},
+                   {"LOAD", "load"}}};
   for_each_row(body, [&](std::string_view row) { out.add(row); });
   out.finish(false);
   return exit_done;
@@ -33,8 +34,8 @@ int list_nodes(const client_options& options) {
 void add_nodes(CLI::App& root, action& chosen) {
   add_client_command<client_options>(
       root, chosen, "nodes",
-      "List nodes with state, role, leases, heartbeat age in seconds\n"
-      "and clock offset from the database",
+      "List nodes with state, role, leases, heartbeat age in seconds,\n"
+      "clock offset from the database and load in attempts per second",
       "  postrider nodes\n"
       "  postrider nodes --json",
       list_nodes);

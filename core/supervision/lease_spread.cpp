@@ -4,10 +4,6 @@
 
 namespace postrider {
 
-bool is_evenly_spaced(int index, int count, int total) {
-  return index * count % total < count;
-}
-
 int acquire_limit(int free, int held, std::span<const int> held_by_others) {
   for (int limit = 0;; ++limit) {
     int taken = limit;
@@ -19,8 +15,9 @@ int acquire_limit(int free, int held, std::span<const int> held_by_others) {
 }
 
 std::size_t worker_for_partition(std::uint16_t partition, std::size_t workers) {
-  // Fibonacci hashing: 40503 is 2^16 divided by the golden ratio.
-  return std::size_t{partition} * 40'503 % 65'536 * workers / 65'536;
+  // Of the multipliers that spread consecutive partitions well, this one also
+  // does best with ranges of `spread_order`.
+  return std::size_t{partition} * 27'537 % 65'536 * workers / 65'536;
 }
 
 } // namespace postrider

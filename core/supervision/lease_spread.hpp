@@ -4,16 +4,16 @@
 #include <cstdint>
 #include <span>
 
-// Endpoints get consecutive partition numbers, so a node that leased a range
-// would get all the work of a small installation, or none of it. These rules
-// keep each node's partitions interleaved with those of the others.
-
 namespace postrider {
 
-/// Whether `index` is one of `count` evenly spaced positions out of `total`,
-/// starting at 0. Chooses the partitions that a node keeps when it has too
-/// many; `store::leases::acquire` applies the same rule to free partitions.
-bool is_evenly_spaced(int index, int count, int total);
+/// A node acquires the free partitions that come first in this order, and
+/// releases those that come last. Endpoints get consecutive partition numbers,
+/// often in a pattern such as busy, quiet, busy. Any range of this order has
+/// its part of every short sequence of numbers, and of every such pattern.
+constexpr int spread_order(std::uint16_t partition) {
+  // Fibonacci hashing: 40503 is 2^16 divided by the golden ratio.
+  return static_cast<int>(partition * 40'503U % 65'536U);
+}
 
 /// How many of `free` partitions a node holding `held` may acquire now, if the
 /// nodes with the fewest leases are served first. Idle partitions are released
@@ -21,8 +21,8 @@ bool is_evenly_spaced(int index, int count, int total);
 /// their shares with idle ones and leave all the busy ones to the last.
 int acquire_limit(int free, int held, std::span<const int> held_by_others);
 
-/// The HTTP worker for a partition. Unlike a modulus, it uses all workers of a
-/// node that holds every second or every fourth partition.
+/// The HTTP worker for a partition. It uses all workers of a node that holds a
+/// range of the `spread_order`.
 std::size_t worker_for_partition(std::uint16_t partition, std::size_t workers);
 
 } // namespace postrider

@@ -39,13 +39,15 @@ std::chrono::milliseconds mail_backoff(int failures,
 
 } // namespace
 
-notification_service::notification_service(const config::config& with,
-                                           actors::log_sink log,
-                                           std::function<bool()> database_ready)
+notification_service::notification_service(
+    const config::config& with, actors::log_sink log,
+    std::function<bool()> database_ready,
+    std::shared_ptr<store::connection_pool> pool)
     : log_{std::move(log)},
       database_ready_{std::move(database_ready)},
       link_{std::make_unique<store::session>(
-          notification_database(with.storage), "postrider notifications")} {
+          notification_database(with.storage).pooled_in(std::move(pool)),
+          "postrider notifications")} {
   apply(with);
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/log.hpp"
 #include "config/config.hpp"
+#include "store/connection_pool.hpp"
 
 #include <chrono>
 #include <functional>
@@ -25,7 +26,8 @@ class notification_service {
 public:
   /// It works only while `database_ready` returns true.
   notification_service(const config::config& with, actors::log_sink log,
-                       std::function<bool()> database_ready);
+                       std::function<bool()> database_ready,
+                       std::shared_ptr<store::connection_pool> pool);
   ~notification_service();
   notification_service(const notification_service&) = delete;
   notification_service& operator=(const notification_service&) = delete;

@@ -16,6 +16,7 @@ struct node_row {
   time_ms heartbeat_at;
   std::chrono::milliseconds silent{0}; ///< since the last heartbeat
   int leases = 0;                      ///< partitions that it holds now
+  double load = 0;                     ///< attempts per second
   std::string role;
   /// active, draining, drained, stalled, stopping or silent.
   std::string state;

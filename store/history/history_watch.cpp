@@ -35,7 +35,7 @@ with marked as (
   update postrider.history_witness
   set beats = {}, lease_ms = {}, seen_at = clock_timestamp(),
       server_started = pg_postmaster_start_time()
-  where id = '{}' and {}
+  where id = '{}' and beats >= {} and {}
   returning seen_at)
 select seen_at, {} from marked, postrider.decide_history() h)";
 
@@ -147,7 +147,7 @@ void history_watch::confirm(session& link, const known_server& server,
     const auto sql = fmt::format(
         fmt::runtime(write_marker_sql), beats,
         leaving ? 0 : options_.lease.count(), to_string(options_.witness),
-        continues_sql(server.current()), history_columns);
+        beats_, continues_sql(server.current()), history_columns);
     lock.unlock();
     return work.exec(sql);
   });

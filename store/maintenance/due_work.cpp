@@ -20,11 +20,14 @@ constexpr const char* remainder_sql = R"(
 with pass as (
   select timestamptz 'epoch' + $2::int8 * interval '1 us' as began
 ), owned as materialized (
-  select p.id, p.expires_at > now() as leased, n.role, n.standing, n.drain,
-         n.heartbeat_at > (select began from pass)
-           and n.heartbeat_at > now() - n.lease_ms / 3 * interval '1 ms'
+  select p.id, postrider.lease_expiry(p) > now() as leased, n.role, n.standing,
+         n.drain,
+         n.seen_at > (select began from pass)
+           and n.seen_at > now() - n.lease_ms / 3 * interval '1 ms'
            and n.standing <> 'stalled' as alive
-  from postrider.partition p left join postrider.node n on n.id = p.owner
+  from postrider.partition p
+  left join (select o.*, postrider.last_heartbeat(o) as seen_at
+             from postrider.node o offset 0) n on n.id = p.owner
 ), unreleased as materialized (
   select id from postrider.scheduled_delivery
   where due_at <= (select began from pass) order by due_at, id limit 1

@@ -21,7 +21,12 @@ select coalesce(pg_sequence_last_value('postrider.delivery_id'), 0),
 constexpr const char* blocking_nodes_sql = R"(
 select coalesce(n.name, p.owner::text)
 from postrider.partition p left join postrider.node n on n.id = p.owner
-where p.owner is not null and p.expires_at > now()
+where p.owner is not null and postrider.lease_expiry(p) > now()
+union
+select n.name from postrider.reservation r join postrider.node n on n.id = r.node
+where r.expires_at > now()
+  and (r.expires_at <> postrider.until_node_expires()
+       or (postrider.lease_of(n.id)).expires_at > now())
 union
 select owner_name from postrider.source
 where owner is not null and expires_at > now()

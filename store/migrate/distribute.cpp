@@ -19,8 +19,9 @@ namespace {
 using std::chrono::steady_clock;
 
 constexpr const char* live_nodes_sql = R"(
-select name from postrider.node
-where heartbeat_at > now() - lease_ms * interval '1 ms' order by name limit 10)";
+select name from postrider.node n
+where postrider.last_heartbeat(n) > now() - lease_ms * interval '1 ms'
+order by name limit 10)";
 
 // Sequential mode lets Citus create functions and tables in one transaction.
 // The advisory locks are those of `migrate up`. Producers wait at `delivery`.
@@ -48,7 +49,7 @@ bool has_relation(transaction& work, const std::string& name) {
 }
 
 void add_live_nodes(transaction& work, std::vector<std::string>& problems) {
-  if (!has_relation(work, "postrider.node"))
+  if (!has_relation(work, "postrider.node_lease"))
     return;
   for (const auto& node : work.exec(live_nodes_sql))
     problems.push_back(

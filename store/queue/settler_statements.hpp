@@ -8,11 +8,12 @@
 #include <vector>
 
 // The forms of the outcome write. All are fenced row by row: the
-// partition is still this node's under the epoch of the row's lease, and the
-// row is there with the attempts that it had when it was read. Of two writers
-// of one row the second waits for the first, looks at the row again and finds
-// it gone or changed: it hits nothing and appends nothing. Each returns one
-// array, with the ordinals of the rows that it hit.
+// partition is still this node's under the epoch of the row's lease, or was
+// handed over with a reservation, and the row is there with the attempts that
+// it had when it was read. Of two writers of one row the second waits for the
+// first, looks at the row again and finds it gone or changed: it hits nothing
+// and appends nothing. Each returns one array, with the ordinals of the rows
+// that it hit.
 //
 // The event and endpoint are compared too, because a failover or restore can
 // give the same id and epoch to another delivery.
@@ -29,6 +30,14 @@ inline std::vector<std::string> settler_settings() {
           "set enable_mergejoin = off",
           "set plan_cache_mode = force_generic_plan"};
 }
+
+inline const std::string passes_fence = R"(((g.partition, g.epoch) in (
+          select p.id, p.epoch from postrider.partition p
+          where p.owner = $1::uuid
+          union all
+          select r.partition, r.epoch from postrider.reservation r
+          where r.node = $1::uuid
+            and r.expires_at = postrider.until_node_expires())) is true)";
 
 /// All succeeded: rows are deleted and their final attempts appended; nothing
 /// is updated. `unnest` in a select list streams its values, while in `from` it
@@ -55,9 +64,8 @@ with ended as (
                 unnest($10::int4[]) as ago_ms, unnest($11::int8[]) as version,
                 unnest($12::int8[]) as target, unnest($13::uuid[]) as subject)"
          + more_columns + R"() g
-  where ((g.partition, g.epoch) in (select p.id, p.epoch
-                                    from postrider.partition p
-                                    where p.owner = $1::uuid)) is true
+  where )"
+         + passes_fence + R"(
     and (d.endpoint = g.target and d.event = g.subject) is true
     and d.attempts = g.attempts and )"
          + match + R"(
@@ -192,9 +200,7 @@ with given as materialized (
            as erased,
          now() as moment
   from )" + all_outcomes + R"(
-  where ((g.partition, g.epoch) in (select p.id, p.epoch
-                                    from postrider.partition p
-                                    where p.owner = $1::uuid)) is true
+  where )" + passes_fence + R"(
     /*citus: and pg_current_xact_id() is not null */
 ), ended as (
   delete from postrider.delivery d using given g

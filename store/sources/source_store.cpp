@@ -16,10 +16,11 @@ namespace {
 constexpr pg::statement renew_source{"renew_source", R"(
 insert into postrider.source as s (
   name, kind, owner, owner_name, expires_at, state, lag_ms, retained_wal, error,
-  error_at, slot_epoch)
+  error_at, slot_epoch, node)
 values ($1::text, $2::text, $3::uuid, $4::text,
         now() + $5::int8 * interval '1 ms', $6::text, $7::int8, $8::int8,
-        nullif($9::text, ''), case when $9::text <> '' then now() end, 1)
+        nullif($9::text, ''), case when $9::text <> '' then now() end, 1,
+        $13::uuid)
 on conflict (name) do update
 set epoch = s.epoch + ((s.owner = excluded.owner and s.expires_at > now())
                        is not true)::int,
@@ -37,12 +38,32 @@ set epoch = s.epoch + ((s.owner = excluded.owner and s.expires_at > now())
     error_at = coalesce(excluded.error_at, s.error_at),
     parked_rows = coalesce($10::int8, s.parked_rows),
     parked_percent = coalesce($11::int8, s.parked_percent),
-    parked_ms = coalesce($12::int8, s.parked_ms)
-where s.owner is null or s.owner = excluded.owner or s.expires_at <= now()
+    parked_ms = coalesce($12::int8, s.parked_ms), node = excluded.node,
+    reserved_until = case when s.owner = excluded.owner then s.reserved_until end
+where s.owner = excluded.owner
+   or (s.owner is null or s.expires_at <= now())
+      and (s.reserved_until > now() and s.successor <> excluded.owner) is not true
 returning epoch,
   (select count(requested) from postrider.source_failure where source = s.name),
   (select count(*) from postrider.source_failure where source = s.name),
-  (slot_lost_at is not null)::int::int8)"};
+  (slot_lost_at is not null)::int::int8, (reserved_until > now()) is true)"};
+
+// Asks for one source of the owner that has the most, if that is at least two
+// more. An owner gets one request at a time, which lasts while it is repeated.
+constexpr pg::statement request_source{"request_source", R"(
+with leased as materialized (
+  select name, owner, successor, reserved_until > now() as is_requested,
+         count(*) over (partition by owner) as owned
+  from postrider.source where owner is not null and expires_at > now())
+update postrider.source
+set successor = $1::uuid, reserved_until = now() + interval '3 s'
+where name = (
+  select name from leased l
+  where name = any($2::text[])
+    and owned >= 2 + (select count(*) from leased where owner = $1::uuid)
+    and not exists (select from leased o where o.owner = l.owner
+                      and o.is_requested and o.successor <> $1::uuid)
+  order by is_requested is true desc, owned desc, name limit 1))"};
 
 constexpr pg::statement release_source{"release_source", R"(
 update postrider.source set owner = null
@@ -254,7 +275,8 @@ source_store::source_store(const database& where, std::string node_name,
 source_store::~source_store() = default;
 
 std::optional<source_lease> source_store::renew(const source_settings& source,
-                                                const source_status& status) {
+                                                const source_status& status,
+                                                const uuid& node) {
   const auto& parked = status.parked;
   // It goes on with the other tenants, but operators have to see that one
   // waits.
@@ -277,11 +299,20 @@ std::optional<source_lease> source_store::renew(const source_settings& source,
   parked
       ? given.int8(parked->rows).int8(parked->percent).int8(parked->age.count())
       : given.null().null().null();
+  given.id(node);
   const auto rows = impl_->connection->run(renew_source, given);
   if (rows.size() == 0)
     return std::nullopt;
   return source_lease{rows.int8(0, 0), rows.int8(0, 1), rows.int8(0, 2),
-                      rows.int8(0, 3) != 0};
+                      rows.int8(0, 3) != 0, rows.boolean(0, 4)};
+}
+
+void source_store::request_one_of(const std::vector<std::string>& sources) {
+  pg::array names{pg::type::text};
+  for (const auto& name : sources)
+    names.bytes(name);
+  impl_->connection->run(request_source,
+                         pg::params{}.id(impl_->owner).add(names));
 }
 
 void source_store::release(const std::string& source) {

@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace postrider::store {
 
@@ -18,7 +19,8 @@ struct source_lease {
   std::int64_t epoch = 0;    ///< rises whenever the lease is taken anew
   std::int64_t requests = 0; ///< failed rows to retry or discard
   std::int64_t failed_rows = 0;
-  bool slot_lost = false; ///< and not acknowledged
+  bool slot_lost = false;    ///< and not acknowledged
+  bool is_requested = false; ///< by a node that has fewer sources
 };
 
 /// One node's leases on sources, and their failed rows. Both use one
@@ -30,9 +32,13 @@ public:
   ~source_store();
 
   /// Takes or renews the lease, by the database's clock, and stores `status`.
-  /// Nothing while another node has it. This and `release` are for one thread.
+  /// Nothing while another node has it, or has been promised it. The lease ends
+  /// early if `node` is proven dead. This and the next two are for one thread.
   std::optional<source_lease> renew(const source_settings& source,
-                                    const source_status& status);
+                                    const source_status& status,
+                                    const uuid& node = {});
+  /// Asks a node that has at least two sources more to release one of these.
+  void request_one_of(const std::vector<std::string>& sources);
   void release(const std::string& source);
 
   /// Writes to the log throw once the lease has another epoch. It may outlive

@@ -6,6 +6,7 @@ postrider_test(actors_test UNITE LABEL unit
     ingest/ingester_test.cpp
     meters_test.cpp
     leases/node_leaving_test.cpp
+    leases/node_sharing_test.cpp
     leases/node_supervisor_test.cpp
     partition/partition_batch_test.cpp
     partition/partition_careful_test.cpp

@@ -143,13 +143,12 @@ struct mark_record {
 inline actors::lease_store_actor::behavior_type
 fake_lease_store(actors::lease_store_actor::pointer, mark_record* seen) {
   return {
-      [](atom::beat, store::standing) -> caf::result<store::heartbeat> {
-        return store::heartbeat{};
-      },
+      [](atom::beat, const store::node_report&)
+          -> caf::result<store::heartbeat> { return store::heartbeat{}; },
       [](atom::acquire, int) -> caf::result<actors::lease_list> {
         return actors::lease_list{};
       },
-      [](atom::release, const actors::lease_list&) -> caf::result<bool> {
+      [](atom::release, const actors::release_list&) -> caf::result<bool> {
         return true;
       },
       [](atom::leave) -> caf::result<bool> { return true; },
@@ -158,12 +157,15 @@ fake_lease_store(actors::lease_store_actor::pointer, mark_record* seen) {
         seen->marks.push_back(id);
         return seen->ours;
       },
-      [](atom::sweep) -> caf::result<int> { return 0; },
+      [](atom::peek) -> caf::result<store::node_changes> {
+        return store::node_changes{};
+      },
   };
 }
 
 struct supervisor_record {
   std::vector<std::uint16_t> drained;
+  std::vector<actors::id_list> busy; ///< the reports before that
 };
 
 inline actors::node_supervisor_actor::behavior_type
@@ -171,8 +173,11 @@ fake_supervisor(actors::node_supervisor_actor::pointer,
                 supervisor_record* seen) {
   return {
       [](atom::stop) { return true; },
-      [=](atom::drained, std::uint16_t which) {
-        seen->drained.push_back(which);
+      [=](atom::drained, std::uint16_t which, const actors::id_list& busy) {
+        if (busy.empty())
+          seen->drained.push_back(which);
+        else
+          seen->busy.push_back(busy);
       },
       [](atom::apply, const actors::live_options_ptr&) {},
       [](atom::tick) {},

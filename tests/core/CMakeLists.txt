@@ -15,6 +15,8 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     crypto/ed25519_test.cpp
     supervision/fair_share_test.cpp
     supervision/lease_spread_test.cpp
+    supervision/load_balancer_test.cpp
+    supervision/lock_watch_test.cpp
     http/header_lines_test.cpp
     http/header_test.cpp
     health/health_property_test.cpp
@@ -53,6 +55,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     crypto/signature_test.cpp
     retry/spread_test.cpp
     supervision/suspects_test.cpp
+    limits/cluster_shares_test.cpp
     limits/tenant_limits_test.cpp
     limits/token_bucket_test.cpp
     http/url_agreement_test.cpp

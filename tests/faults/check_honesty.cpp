@@ -85,10 +85,20 @@ bool held(const history& of, const written_line& one) {
   return before == one.node;
 }
 
+bool had_reserved(const history& of, const written_line& one) {
+  bool reserved = false;
+  for (const auto& each : of.reservations)
+    if (each.partition == one.partition && each.node == one.node
+        && each.at <= one.at + slack
+        && (each.begins || each.at < one.at - slack))
+      reserved = each.begins;
+  return reserved;
+}
+
 void check_fence(const history& of, verdict& out) {
   for (const auto& one : of.written) {
     ++out.looked_at;
-    if (!held(of, one))
+    if (!held(of, one) && !had_reserved(of, one))
       out.offend(fmt::format("{} attempt {} was written by {} without the "
                              "lease of partition {}",
                              one.id, one.number, one.node, one.partition));

@@ -26,7 +26,15 @@ SETTINGS = ("delivery.lease=8s", f"delivery.heartbeat={HEARTBEAT * 1000:.0f}ms",
 # Long enough for a node to have given up its leases, if it were going to.
 SETTLED = 10 * HEARTBEAT
 
+# The users of a shared connection, which has the name of the latest.
+SHARING = ({"health", "sampler"},
+           {"scheduler", "replayer", "retention", "tallies", "notifications"})
+
 Delivery = tuple[str, int]  # the receiver's path and the event's number
+
+
+def with_sharers(names: set[str]) -> set[str]:
+    return names.union(*(users for users in SHARING if users & names))
 
 
 class Node:
@@ -93,9 +101,10 @@ class Cluster(unittest.TestCase):
                     for node in self.nodes), "ready nodes with even shares")
 
     def connections(self, node: Node) -> set[str]:
-        return {name.removeprefix("postrider ") for name, in self.server.sql(
-            "select application_name from pg_stat_activity where usename = %s "
-            "and application_name <> ''", node.name)}
+        return with_sharers({
+            name.removeprefix("postrider ") for name, in self.server.sql(
+                "select application_name from pg_stat_activity "
+                "where usename = %s and application_name <> ''", node.name)})
 
     @contextmanager
     def refused(self, node: Node, *names: str) -> Iterator[None]:
@@ -104,7 +113,8 @@ class Cluster(unittest.TestCase):
             self.server.sql(
                 "select pg_terminate_backend(pid) from pg_stat_activity "
                 "where usename = %s and application_name = any (%s)",
-                node.name, [f"postrider {name}" for name in names])
+                node.name,
+                [f"postrider {name}" for name in with_sharers(set(names))])
             yield
         finally:
             self.server.sql(f"alter role {node.name} password 'right'")

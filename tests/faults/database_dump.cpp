@@ -8,8 +8,8 @@ namespace postrider::testing {
 
 namespace {
 
-// A change of hands counts from its commit, and an outcome from the beginning of
-// its statement: what that saw is what its fence goes by.
+// A change of hands counts from its commit, and an outcome from the beginning
+// of its statement: what that saw is what its fence goes by.
 constexpr const char* fence_log = R"(
 create table public.fence_log (
   partition int, node text, at timestamptz default clock_timestamp());
@@ -22,6 +22,25 @@ end $$;
 create constraint trigger note_fence after update on postrider.partition
   deferrable initially deferred for each row when (old.owner is distinct from new.owner)
   execute function public.note_fence();
+create table public.reservation_log (
+  partition int, node uuid, name text, begins boolean,
+  at timestamptz default clock_timestamp());
+create function public.note_reservation() returns trigger language plpgsql as $$
+declare
+  holder uuid := coalesce(new.node, old.node);
+begin
+  -- A node that leaves deletes its own row first.
+  insert into public.reservation_log (partition, node, name, begins) values (
+    coalesce(new.partition, old.partition), holder,
+    coalesce((select name from postrider.node where id = holder),
+             (select min(name) from public.reservation_log where node = holder), ''),
+    new.expires_at is not distinct from postrider.until_node_expires());
+  return null;
+end $$;
+create constraint trigger note_reservation
+  after insert or update or delete on postrider.reservation
+  deferrable initially deferred for each row
+  execute function public.note_reservation();
 )";
 
 constexpr const char* written_log = R"(
@@ -124,6 +143,12 @@ void dump_fence(pqxx::work& from, ledger_file& into) {
                  + "from public.fence_log order by public.fence_log.at"))
     into.write(fence_line{row["partition"].as<int>(), text_of(row["node"]),
                           row["at"].as<std::int64_t>()});
+  for (const auto& row : from.exec(
+           "select partition, name, begins, " + std::string{micros}
+           + "from public.reservation_log order by public.reservation_log.at"))
+    into.write(reservation_line{
+        row["partition"].as<int>(), text_of(row["name"]),
+        row["at"].as<std::int64_t>(), row["begins"].as<bool>()});
   for (const auto& row :
        from.exec("select delivery, partition, event, number, node, "
                  + std::string{micros} + "from public.written_log"))

@@ -43,16 +43,6 @@ raw_answer call_at(std::uint16_t port, const std::string& key,
 
 constexpr std::chrono::milliseconds default_lease{15'000};
 
-// The lock waits for any renewal that the dead node had already sent.
-constexpr const char* expire_leases_sql = R"(
-lock table postrider.partition in exclusive mode;
-with dead as (
-  update postrider.node set heartbeat_at = now() - lease_ms * interval '1 ms'
-  where name = '{}' and lease_ms = {} returning id
-)
-update postrider.partition set expires_at = now()
-where owner in (select id from dead))";
-
 } // namespace
 
 std::map<std::string, std::string>
@@ -212,8 +202,6 @@ void fault_bench::mark(const std::string& did, const std::string& name,
                        std::chrono::milliseconds within) {
   producer_.write_durably(
       mark_line{did, name, ledger_now(), 0, within.count() * 1'000});
-  if (did == "kill" || did == "crash")
-    here_.sql(fmt::format(expire_leases_sql, name, default_lease.count()));
 }
 
 bool fault_bench::drained(std::chrono::milliseconds limit) {

@@ -19,7 +19,7 @@ constexpr const char* shares_sql = R"(
 with live as (
   select n.id from postrider.node n
   where n.role <> 'api' and n.standing = 'working' and not n.drain
-    and n.heartbeat_at > now() - n.lease_ms * interval '1 ms'
+    and (postrider.lease_of(n.id)).expires_at > now()
 ), held as (
   select l.id, count(p.id) as many
   from live l left join postrider.partition p

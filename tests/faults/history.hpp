@@ -55,6 +55,7 @@ public:
   std::vector<open_line> open;
   std::vector<attempt_line> attempts;
   std::vector<fence_line> fences;
+  std::vector<reservation_line> reservations; ///< in the order of time
   std::vector<written_line> written;
 
 private:
@@ -71,6 +72,7 @@ private:
   void note(const open_line& line) { open.push_back(line); }
   void note(const attempt_line& line) { attempts.push_back(line); }
   void note(const fence_line& line) { fences.push_back(line); }
+  void note(const reservation_line& line) { reservations.push_back(line); }
   void note(const written_line& line) { written.push_back(line); }
 
   std::vector<arrival_line> arrivals_;

@@ -26,6 +26,8 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(attempt_line, id, endpoint, event, number,
                                    status, sent, last, outcome, error, started,
                                    ended)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(fence_line, partition, node, at)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(reservation_line, partition, node, at,
+                                   begins)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(written_line, id, number, partition, node,
                                    at)
 

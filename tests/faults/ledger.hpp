@@ -135,6 +135,16 @@ struct fence_line {
   std::int64_t at = 0;
 };
 
+/// A node that has handed a partition over begins or ceases to have a
+/// reservation, under which it may record outcomes.
+struct reservation_line {
+  static constexpr const char* what = "reservation";
+  int partition = 0;
+  std::string node;
+  std::int64_t at = 0;
+  bool begins = false;
+};
+
 /// When which node wrote an attempt.
 struct written_line {
   static constexpr const char* what = "written";
@@ -148,7 +158,8 @@ struct written_line {
 using ledger_line =
     std::variant<endpoint_line, call_line, answer_line, arrival_line,
                  decision_line, mark_line, sample_line, trap_line, event_line,
-                 open_line, attempt_line, fence_line, written_line>;
+                 open_line, attempt_line, fence_line, reservation_line,
+                 written_line>;
 
 /// One line of JSON without the line end.
 std::string format_line(const ledger_line& line);

@@ -24,14 +24,16 @@ class TwoNodes(Cluster):
                 for line in node.admin.log.read_text()[logged:].splitlines()),
                 "the cause in the log")
             self.wait_for_new_deliveries()
-            if name == "settler":  # only it could have recorded these
+            # Only it could have recorded these.
+            if name in ("settler", "leases"):
                 self.may_repeat |= self.arrivals().keys() - recorded
             if LONG:
                 time.sleep(SETTLED)
                 # A node without heartbeats keeps its leases until they expire.
                 self.wait_for(lambda: not self.server.sql(
                     "select from postrider.partition where owner is null "
-                    "or expires_at < now() + interval '6 s'"), "renewed leases")
+                    "or postrider.lease_expiry(partition) "
+                    "< now() + interval '6 s'"), "renewed leases")
                 self.assert_leases_stay()
                 self.assertFalse(node.is_ready())
         self.wait_until_healthy()

@@ -133,11 +133,11 @@ struct seen_attempts {
 void during_a_heartbeat(fault_bench& bench, const std::function<void()>& act) {
   pqxx::connection link{bench.here().url()};
   pqxx::work holder{link};
-  holder.exec("select from postrider.node for update");
+  holder.exec("select from postrider.node_lease for update");
   EXPECT_TRUE(eventually([&] {
     return bench.here().sql("select count(*) > 0 from pg_stat_activity where "
                             "datname = current_database() and wait_event_type "
-                            "= 'Lock' and query like '%clock_ahead_ms%'")
+                            "= 'Lock' and query like '%renew_node_lease%'")
            == "t";
   }));
   act();
@@ -262,7 +262,8 @@ TEST(WrongClocks, InEveryZoneADayIsADay) {
     })) << bench.node().log();
     const auto off = std::stod(bench.here().sql(
         "select extract(epoch from d.due_at - a.at) - 86400 from "
-        "postrider.delivery d join postrider.any_attempt a on a.delivery = d.id"));
+        "postrider.delivery d join postrider.any_attempt a on a.delivery = "
+        "d.id"));
     EXPECT_LT(std::abs(off), 1.0) << zone;
   }
 }

@@ -17,7 +17,7 @@ TEST(EngineSettings, MakeTheDefaultPolicyOutOfTheUntouchedConfiguration) {
 TEST(EngineSettings, TakeEveryKeyOfHealthAndLimits) {
   config::config from;
   from.health = {"auto", 2, 4, 7s, 0.25, 9, 30s, {1s, 2s}, 1h, "shed", 77, 3};
-  from.limits = {8, 1.5};
+  from.limits = {"node", 8, 1.5};
   const auto made = app::live_options(from);
   health_policy wanted;
   wanted.degraded_after = 2;

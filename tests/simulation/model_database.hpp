@@ -4,6 +4,7 @@
 #include "tests/core/ordering/read_window_table.hpp"
 #include "tests/simulation/world.hpp"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -32,12 +33,12 @@ public:
   explicit model_database(world& in);
 
   // -- leases (store/leases) -------------------------------------------------
-  store::heartbeat beat(const asker& by, store::standing how);
+  store::heartbeat beat(const asker& by, const store::node_report& report);
   actors::lease_list acquire(const asker& by, int count);
-  bool release(const asker& by, const actors::lease_list& given);
+  bool release(const asker& by, const actors::release_list& given);
   bool leave(const asker& by);
   bool mark(const asker& by, const store::lease& under, std::int64_t delivery);
-  int sweep(const asker& by);
+  store::node_changes watch(const asker& by);
   /// Says when a node could not renew for a reason of its own.
   void was_in_trouble(const std::string& node, nanos from, nanos upto);
   /// The same for all of them.
@@ -121,11 +122,21 @@ private:
     int crashes = 0;
     int suspect_crashes = 0;
   };
+  struct reservation_row {
+    uuid node;
+    std::string name;
+    std::uint16_t partition = 0;
+    std::int64_t epoch = 0;
+    actors::id_list scopes;
+    std::int64_t expires = 0;
+  };
   struct node_row {
     std::string name;
     std::int64_t heartbeat = 0;
     std::int64_t since = 0;
     store::standing standing = store::standing::working;
+    bool joining = false;
+    std::int64_t digest = 0; ///< at its last look
   };
   struct health_row {
     health of; ///< its times are not used
@@ -157,13 +168,18 @@ private:
   void tick();
   bool holds_lease(const asker& by, std::uint16_t partition,
                    std::int64_t epoch) const;
+  bool has_reserved(const asker& by, std::uint16_t partition,
+                    std::optional<std::int64_t> epoch = {}) const;
+  void
+  end_reservations(const std::function<bool(const reservation_row&)>& which);
+  void expire_reservations(const asker& by);
   static void blame(lease_row& of);
   store::lease lease_of(std::uint16_t partition) const;
   void give_to(std::uint16_t partition, const asker* to);
   bool kept_away(const std::string& node, nanos from, nanos upto,
                  nanos beats) const;
   void lost_by_expiry(const asker& to, std::uint16_t partition,
-                      const lease_row& was);
+                      const std::string& holder, std::int64_t expired);
   bool apply(const asker& by, const store::settlement& one);
   void note_attempt(const asker* by, const store::settlement& one, bool last);
   health_record record(const asker& by, std::int64_t endpoint) const;
@@ -175,6 +191,7 @@ private:
   world& in_;
   model_table table_;
   std::vector<lease_row> leases_;
+  std::vector<reservation_row> reservations_;
   std::map<uuid, node_row> nodes_;
   std::vector<trouble> troubles_;
   std::vector<std::pair<nanos, nanos>> outages_;

@@ -20,7 +20,12 @@ actors::moved model_database::move(const asker& by,
   tick();
   const auto partition = specs_.at(what.endpoint)->partition;
   const auto was = health_[what.endpoint];
-  if (!holds_lease(by, partition, what.epoch) || was.revision != what.known)
+  const bool is_reserved = std::ranges::any_of(reservations_, [&](auto& one) {
+    return one.node == by.node && one.epoch == what.epoch
+           && std::ranges::count(one.scopes, what.endpoint) > 0;
+  });
+  if (!(holds_lease(by, partition, what.epoch) || is_reserved)
+      || was.revision != what.known)
     return {std::nullopt, record(by, what.endpoint)};
   auto fresh = was;
   fresh.of.state = what.state;

@@ -4,6 +4,7 @@
 #include "tests/simulation/model_database.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace postrider::testing {
 
@@ -17,12 +18,21 @@ std::int64_t in_micros(milliseconds span) {
 
 } // namespace
 
-store::heartbeat model_database::beat(const asker& by, store::standing how) {
+store::heartbeat model_database::beat(const asker& by,
+                                      const store::node_report& report) {
   tick();
+  const auto how = report.how;
+  std::erase_if(nodes_, [&](const auto& item) {
+    return item.first != by.node
+           && item.second.heartbeat < now() - 10 * in_micros(by.lease);
+  });
   auto& me =
       nodes_.try_emplace(by.node, node_row{by.name, 0, now()}).first->second;
   me.heartbeat = now();
   me.standing = how;
+  me.joining = report.joining;
+  if (report.sweeps)
+    expire_reservations(by);
   store::heartbeat out;
   out.partitions = static_cast<int>(leases_.size());
   for (std::size_t i = 0; i < leases_.size(); ++i) {
@@ -38,11 +48,19 @@ store::heartbeat model_database::beat(const asker& by, store::standing how) {
       ++out.free;
     }
   }
+  for (auto& one : reservations_)
+    if (one.node == by.node && how != store::standing::stalled) {
+      one.expires = now() + in_micros(by.lease);
+      out.held.push_back({.partition = one.partition,
+                          .epoch = one.epoch,
+                          .handed_over = true});
+    }
   for (const auto& [id, row] : nodes_)
     if (id != by.node && row.standing == store::standing::working
         && row.heartbeat > now() - in_micros(by.lease)) {
       ++out.live_nodes;
       out.rank += id < by.node;
+      out.other_is_joining = out.other_is_joining || row.joining;
       auto& held = out.held_by_others.emplace_back();
       for (const auto& one : leases_)
         held += !one.name.empty() && one.owner == id && one.expires > now();
@@ -56,17 +74,17 @@ actors::lease_list model_database::acquire(const asker& by, int count) {
   const auto is_free = [&](const auto& one) {
     return one.name.empty() || (one.owner != by.node && one.expires <= now());
   };
-  const auto total =
-      static_cast<int>(std::count_if(leases_.begin(), leases_.end(), is_free));
-  int index = 0;
-  for (std::size_t i = 0; i < leases_.size(); ++i) {
-    auto& one = leases_[i];
-    if (!is_free(one) || !is_evenly_spaced(index++, count, total))
-      continue;
+  std::map<int, std::uint16_t> free;
+  for (std::uint16_t i = 0; i < leases_.size(); ++i)
+    if (is_free(leases_[i]) && !has_reserved(by, i))
+      free.emplace(spread_order(i), i);
+  for (const auto& [order, partition] : free) {
+    if (count-- <= 0)
+      break;
+    auto& one = leases_[partition];
     const bool expired = !one.name.empty();
-    const auto partition = static_cast<std::uint16_t>(i);
     if (expired) {
-      lost_by_expiry(by, partition, one);
+      lost_by_expiry(by, partition, one.name, one.expires);
       blame(one);
     }
     give_to(partition, &by);
@@ -80,14 +98,58 @@ actors::lease_list model_database::acquire(const asker& by, int count) {
   return out;
 }
 
-bool model_database::release(const asker& by, const actors::lease_list& given) {
+bool model_database::release(const asker& by,
+                             const actors::release_list& given) {
   tick();
-  for (const auto& which : given) {
-    const auto& one = leases_.at(which.partition);
-    if (holds_lease(by, which.partition, which.epoch) && !one.name.empty())
+  for (const auto& release : given) {
+    const auto& which = release.what;
+    const auto is_its = [&](const reservation_row& one) {
+      return one.node == by.node && one.partition == which.partition
+             && one.epoch == which.epoch;
+    };
+    if (holds_lease(by, which.partition, which.epoch)) {
+      const auto expires = leases_.at(which.partition).expires;
       give_to(which.partition, nullptr);
+      if (!release.busy.empty()) {
+        reservations_.push_back(
+            {by.node, by.name, which.partition, which.epoch, {}, expires});
+        in_.write(reservation_line{which.partition, by.name, in_.now(), true});
+        in_.rare("handed over with requests in flight");
+      }
+    }
+    if (release.busy.empty())
+      end_reservations(is_its);
+    for (auto& one : reservations_)
+      if (is_its(one))
+        one.scopes = release.busy;
   }
   return true;
+}
+
+bool model_database::has_reserved(const asker& by, std::uint16_t partition,
+                                  std::optional<std::int64_t> epoch) const {
+  return std::ranges::any_of(reservations_, [&](const auto& one) {
+    return one.node == by.node && one.partition == partition
+           && one.epoch == epoch.value_or(one.epoch);
+  });
+}
+
+void model_database::end_reservations(
+    const std::function<bool(const reservation_row&)>& which) {
+  for (const auto& one : reservations_)
+    if (which(one))
+      in_.write(reservation_line{one.partition, one.name, in_.now(), false});
+  std::erase_if(reservations_, which);
+}
+
+void model_database::expire_reservations(const asker& by) {
+  const auto has_expired = [&](const reservation_row& one) {
+    return one.node != by.node && one.expires <= now();
+  };
+  for (const auto& one : reservations_)
+    if (has_expired(one))
+      lost_by_expiry(by, one.partition, one.name, one.expires);
+  end_reservations(has_expired);
 }
 
 bool model_database::mark(const asker& by, const store::lease& under,
@@ -110,8 +172,13 @@ void model_database::blame(lease_row& of) {
 
 store::lease model_database::lease_of(std::uint16_t partition) const {
   const auto& one = leases_.at(partition);
-  return {partition, one.epoch, one.crashes,
-          one.suspect_crashes >= culprit_after ? one.suspect : 0};
+  std::set<std::int64_t> reserved;
+  for (const auto& former : reservations_)
+    if (former.partition == partition && former.epoch < one.epoch)
+      reserved.insert(former.scopes.begin(), former.scopes.end());
+  return {partition,   one.epoch,
+          one.crashes, one.suspect_crashes >= culprit_after ? one.suspect : 0,
+          0,           {reserved.begin(), reserved.end()}};
 }
 
 bool model_database::leave(const asker& by) {
@@ -119,19 +186,20 @@ bool model_database::leave(const asker& by) {
   for (std::size_t i = 0; i < leases_.size(); ++i)
     if (!leases_[i].name.empty() && leases_[i].owner == by.node)
       give_to(static_cast<std::uint16_t>(i), nullptr);
+  end_reservations([&](const auto& one) { return one.node == by.node; });
   nodes_.erase(by.node);
   return true;
 }
 
-int model_database::sweep(const asker& by) {
+store::node_changes model_database::watch(const asker& by) {
   tick();
-  std::erase_if(nodes_, [&](const auto& item) {
-    return item.first != by.node
-           && item.second.heartbeat < now() - 10 * in_micros(by.lease);
-  });
-  return static_cast<int>(std::ranges::count_if(leases_, [&](const auto& one) {
-    return !one.name.empty() && one.owner != by.node && one.expires <= now();
-  }));
+  const auto me = nodes_.find(by.node);
+  if (me == nodes_.end())
+    return {};
+  auto digest = std::ssize(nodes_) + 10 * std::ssize(reservations_);
+  for (const auto& one : leases_)
+    digest += 10'000 * one.epoch + (one.name.empty() ? 100 : 0);
+  return {true, std::exchange(me->second.digest, digest) != digest};
 }
 
 void model_database::was_in_trouble(const std::string& node, nanos from,
@@ -191,7 +259,8 @@ bool model_database::kept_away(const std::string& node, nanos from, nanos upto,
 /// hindered by something of its own, and is not where it only waited for the
 /// database as everybody did.
 void model_database::lost_by_expiry(const asker& to, std::uint16_t partition,
-                                    const lease_row& was) {
+                                    const std::string& holder,
+                                    std::int64_t expired) {
   const nanos moment{in_.now()};
   const auto lease = in_.playing.lease;
   // What was too short for that can only have kept it from coming back in time
@@ -199,13 +268,13 @@ void model_database::lost_by_expiry(const asker& to, std::uint16_t partition,
   const auto beats = in_.playing.heartbeat * 2;
   const bool hindered = std::ranges::any_of(troubles_, [&](const trouble& one) {
     const bool enough = one.upto - one.from + beats >= lease;
-    return one.node == was.name
+    return one.node == holder
            && one.upto + (enough ? nanos{lease} : nanos{beats}) >= moment;
   });
   // Since the last time that it was renewed.
   const auto renewed =
-      moment - std::chrono::microseconds{now() - was.expires} - nanos{lease};
-  const bool bridged = kept_away(was.name, renewed, moment, beats);
+      moment - std::chrono::microseconds{now() - expired} - nanos{lease};
+  const bool bridged = kept_away(holder, renewed, moment, beats);
   in_.rare("cut off between two outages", bridged && !hindered);
   // It can't know that there was an outage, nor who is about to come back.
   const bool newcomer = nodes_.at(to.node).since > now() - in_micros(lease / 4);
@@ -213,7 +282,7 @@ void model_database::lost_by_expiry(const asker& to, std::uint16_t partition,
   in_.rare("lease taken by a newcomer after an outage",
            newcomer && !hindered && !bridged);
   if (excused)
-    in_.write(mark_line{"pause", was.name, (moment - 2 * lease).count(),
+    in_.write(mark_line{"pause", holder, (moment - 2 * lease).count(),
                         (moment + lease).count(), 0});
   in_.rare(excused ? "lease lost" : "lease lost with the database");
   for (const auto& row : table_.look().rows)

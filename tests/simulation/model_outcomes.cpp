@@ -51,7 +51,8 @@ model_database::settle(const asker& by, const actors::settlement_list& given) {
 }
 
 bool model_database::apply(const asker& by, const store::settlement& one) {
-  if (!in_.defects.unfenced && !holds_lease(by, one.partition, one.epoch))
+  if (!in_.defects.unfenced && !holds_lease(by, one.partition, one.epoch)
+      && !has_reserved(by, one.partition, one.epoch))
     return false;
   const auto* row = table_.find(one.delivery);
   if (!row || row->partition != one.partition || row->attempts != one.attempts)

@@ -64,13 +64,13 @@ leases(linked_ptr<actors::lease_store_actor> self, store_site at) {
   connect<actors::lease_store_actor>(self, at);
   auto* to = at.database;
   return {
-      [=](atom::beat, store::standing how) {
-        return ask(self, "beat", [=] { return to->beat(at.who, how); });
+      [=](atom::beat, const store::node_report& report) {
+        return ask(self, "beat", [=] { return to->beat(at.who, report); });
       },
       [=](atom::acquire, int count) {
         return ask(self, "acquire", [=] { return to->acquire(at.who, count); });
       },
-      [=](atom::release, const actors::lease_list& given) {
+      [=](atom::release, const actors::release_list& given) {
         return ask(self, "release", [=] { return to->release(at.who, given); });
       },
       [=](atom::leave) {
@@ -80,8 +80,8 @@ leases(linked_ptr<actors::lease_store_actor> self, store_site at) {
         return ask(self, "mark",
                    [=] { return to->mark(at.who, under, delivery); });
       },
-      [=](atom::sweep) {
-        return ask(self, "sweep leases", [=] { return to->sweep(at.who); });
+      [=](atom::peek) {
+        return ask(self, "watch nodes", [=] { return to->watch(at.who); });
       },
       [=](atom::free, std::int64_t ticket) {
         self->state.link->answer(ticket);

@@ -61,6 +61,7 @@ struct tally {
 
 /// Paths of which each has to be taken by some seed.
 constexpr const char* rare_paths[] = {
+    "handed over with requests in flight",
     "a breaker ended",
     "a call was not answered",
     "a driver ended with work in flight",

@@ -21,6 +21,7 @@ postrider_test(store_engine_test UNITE LABEL pg
     queue/health_store_test.cpp maintenance/inspection_test.cpp queue/leases_test.cpp
     queue/lease_race_test.cpp catalog/list_scans_test.cpp
     queue/listener_test.cpp
+    pg/connection_pool_test.cpp queue/takeover_test.cpp
     pg/pg_test.cpp pg/restored_schema_test.cpp pg/transaction_test.cpp
     queue/plans_test.cpp ingest/receivers_test.cpp
     queue/reader_test.cpp queue/reader_endpoints_test.cpp

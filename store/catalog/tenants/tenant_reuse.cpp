@@ -32,8 +32,8 @@ constexpr const char* cached_for_sql = R"(
 select least(greatest(postrider.ms_until(cached_until) + 1, 0), 6000)::int4
 from postrider.tenant_reuse
 where tenant = $1 and cached_until > now()
-  and (select count(*) from postrider.node where role <> 'worker'
-       and -postrider.ms_until(heartbeat_at) < lease_ms) > 1)";
+  and (select count(*) from postrider.node n where role <> 'worker'
+       and -postrider.ms_until(postrider.last_heartbeat(n)) < lease_ms) > 1)";
 
 /// True if more may be left.
 bool delete_leftovers(transaction& work, const std::string& id) {

@@ -170,6 +170,13 @@ begin
   select array_agg(p.id), array_agg(p.epoch), now()
   into partitions, epochs, moment
   from postrider.partition as p where p.owner = node;
+  -- This file is also run after the migrations that precede the table.
+  if to_regclass('postrider.reservation') is not null then
+    select partitions || array_agg(r.partition), epochs || array_agg(r.epoch)
+    into partitions, epochs
+    from postrider.reservation as r
+    where r.node = $1 and r.expires_at = postrider.until_node_expires();
+  end if;
   excluded := array(select e.id from postrider.endpoint as e
                     where e.id = any(failing)
                       and (e.deleted_at is not null or 0 > any(e.withdrawn)));

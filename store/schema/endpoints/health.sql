@@ -19,7 +19,10 @@ begin
   -- One that is taken over meanwhile waits for this to end.
   perform from partition as p
   where p.id = here and p.owner = node and p.epoch = epoch for key share;
-  if not found then
+  if not found and not exists (
+      select from reservation as r
+      where r.partition = here and r.epoch = epoch and r.node = node
+        and r.expires_at = until_node_expires() and endpoint = any(r.scopes)) then
     return null;
   end if;
   select * into was from endpoint_health as h

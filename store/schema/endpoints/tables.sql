@@ -335,4 +335,4 @@ create table postrider.problem_scan (
   next_at        timestamptz not null default now(),
   -- Where the search for old deliveries continues; 0 starts over.
   after_endpoint bigint not null default 0
-) with (fillfactor = 20);
+) with (fillfactor = 20, autovacuum_analyze_threshold = 100000);

@@ -278,4 +278,4 @@ create table postrider.backlog_sample (
   -- furthest behind, and its endpoint.
   deliveries bigint[] not null,
   endpoints  bigint[] not null
-) with (fillfactor = 20);
+) with (fillfactor = 20, autovacuum_analyze_threshold = 100000);

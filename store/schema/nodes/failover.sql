@@ -47,13 +47,9 @@ begin
       confirmed = h.confirmed or h.outcome is null and survived is true
   where h.number = latest.number and (h.outcome is null or h.objects is null);
 
-  insert into history_witness as w (id, history, beats, lease_ms, reached,
-                                    reached_at)
-  values (witness, latest.id, beats, lease_ms, reached, reached_at)
-  on conflict on constraint history_witness_pkey do update
-  set history = excluded.history, beats = excluded.beats,
-      reached = excluded.reached, reached_at = excluded.reached_at,
-      seen_at = excluded.seen_at, server_started = excluded.server_started;
+  delete from history_witness as w where w.id = witness;
+  insert into history_witness (id, history, beats, lease_ms, reached, reached_at)
+  values (witness, latest.id, beats, lease_ms, reached, reached_at);
   latest := decide_history();
   if latest.outcome is not null then
     delete from history_witness as w

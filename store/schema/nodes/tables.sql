@@ -1,9 +1,11 @@
--- A running node. Each heartbeat rewrites its row. A node deletes its row when
--- it stops, and the others do after ten lease times without a heartbeat.
+-- A running node. It deletes its row when it stops, and the others do after ten
+-- lease times without a heartbeat.
 create table postrider.node (
   id             uuid primary key,
   name           text not null,
   started_at     timestamptz not null default now(),
+  -- Current only for, and beside, nodes without a `node_lease`. Read it through
+  -- `last_heartbeat`.
   heartbeat_at   timestamptz not null default now(),
   -- Its release.
   version        text not null default '',
@@ -35,15 +37,45 @@ create table postrider.node (
         autovacuum_vacuum_scale_factor = 0,
         autovacuum_vacuum_threshold = 200);
 
+-- What a node's heartbeat renews: one lease that covers all its partitions.
+create table postrider.node_lease (
+  node           uuid not null references postrider.node on delete cascade,
+  -- Each heartbeat raises it. The index then finds the current version first,
+  -- however many dead ones an old snapshot keeps. Read it through `lease_of`.
+  beat           bigint not null check (beat between 0 and 1e18::bigint),
+  heartbeat_at   timestamptz not null,
+  expires_at     timestamptz not null check (expires_at < '2199-01-01Z'),
+  clock_ahead_ms bigint not null,
+
+  -- The advisory lock that its session holds, which also names its lock file.
+  -- Null if others have to wait for `expires_at` in any case.
+  lock_key       bigint,
+  server_started timestamptz not null,
+
+  -- It does not have its share of the partitions yet.
+  joining        boolean not null,
+  -- Attempts per second, of all its partitions and of the busiest.
+  load           real not null check (load between 0 and 1e9),
+  heaviest       real not null check (heaviest between 0 and 1e9),
+  -- The tenants whose limits are not divided evenly between the nodes, with four
+  -- numbers each; see core/limits/tenant_claim.hpp.
+  tenants        text[] not null,
+  claims         int[] not null,
+  primary key (node, beat)
+) with (autovacuum_vacuum_scale_factor = 0,
+        autovacuum_vacuum_threshold = 200,
+        autovacuum_analyze_threshold = 100000);
+
 -- The lease on one of the queue's partitions, whose owner sends its deliveries.
--- A migration seeds the rows 0 to 255, and heartbeats update them in place.
--- These are not PostgreSQL's table partitions.
+-- A migration seeds the rows 0 to 255. These are not PostgreSQL's table
+-- partitions.
 create table postrider.partition (
   id              smallint primary key,
   -- A `node.id`. Null once released; a node that crashes leaves it set.
   owner           uuid,
   -- The fencing token. It rises whenever the lease is acquired.
   epoch           bigint not null default 0,
+  -- Usually `until_node_expires()`; see `lease_expiry`.
   expires_at      timestamptz not null default '-infinity',
   taken_at        timestamptz,
 
@@ -57,6 +89,9 @@ create table postrider.partition (
   -- crashes in a row.
   suspect         bigint,
   suspect_crashes int not null default 0,
+
+  -- Attempts per second when it was released, as the next owner's first estimate.
+  load            real not null default 0 check (load between 0 and 1e9),
   -- Leases are acquired in batches, so one counter that overflowed would keep a
   -- node from acquiring any. A lease without an end would strand its partition.
   constraint partition_ranges check (
@@ -67,6 +102,21 @@ create table postrider.partition (
         autovacuum_vacuum_scale_factor = 0,
         autovacuum_vacuum_threshold = 500,
         autovacuum_vacuum_cost_delay = 0);
+
+-- Endpoints to which a partition's former owner may still be sending. The
+-- current owner leaves their deliveries alone.
+create table postrider.reservation (
+  partition  smallint not null,
+  -- Of the former owner's lease. It binds the owners of later epochs.
+  epoch      bigint not null,
+  node       uuid not null,
+  -- Ids of endpoints and order groups.
+  scopes     bigint[] not null,
+  -- With `until_node_expires()`, the node has handed the partition over, and may
+  -- still record outcomes. Otherwise it has lost its lease early.
+  expires_at timestamptz not null check (expires_at < '2200-01-01Z'),
+  primary key (partition, epoch)
+);
 
 -- Why endpoints' deliveries wait, as last sampled by the node that sends them,
 -- so that any node can report it. Other nodes delete a row after an hour.
@@ -155,9 +205,10 @@ create table postrider.history (
 -- committed, the database has lost commits. `join_history` deletes the rows of
 -- processes that have stopped or were not seen for 7 days.
 create table postrider.history_witness (
-  id             uuid primary key,
+  id             uuid not null,
   -- The `history.id` that it has joined.
   history        uuid not null,
+  -- In the key for the same reason as `node_lease.beat`. A process has one row.
   beats          bigint not null,
   -- How long it may go on sending after `seen_at`; 0 once it has stopped.
   lease_ms       bigint not null check (lease_ms between 0 and 31536000000),
@@ -169,10 +220,11 @@ create table postrider.history_witness (
   -- `reached_at`. It reports that because a restore can erase that history.
   reached        bigint not null default 0,
   reached_at     timestamptz
-                 check (reached_at between '1970-01-01Z' and '9999-01-01Z')
-) with (fillfactor = 20,
-        autovacuum_vacuum_scale_factor = 0,
-        autovacuum_vacuum_threshold = 200);
+                 check (reached_at between '1970-01-01Z' and '9999-01-01Z'),
+  primary key (id, beats)
+) with (autovacuum_vacuum_scale_factor = 0,
+        autovacuum_vacuum_threshold = 200,
+        autovacuum_analyze_threshold = 100000);
 
 -- Upgrades --------------------------------------------------------------------
 

@@ -11,7 +11,8 @@ begin
   select array(select n.name from postrider.node as n
                where n.migrations < f.first_migration
                  and not (f.api_only and n.role = 'worker')
-                 and -postrider.ms_until(n.heartbeat_at) / leases < n.lease_ms
+                 and -postrider.ms_until(postrider.last_heartbeat(n)) / leases
+                     < n.lease_ms
                order by n.name)
   into names from postrider.feature as f where f.name = $1;
   if not found then

@@ -82,10 +82,11 @@ begin
     -- store that time only as `not_before`.
     and (p.id = coalesce(d.moved_to, d.partition)
          or (coalesce(h.handover_until, h.not_before) > now()) is not true)
-    and (p.owner is null or p.expires_at <= now()
+    and ((p.owner is null or p.expires_at <= now()
+          or p.owner = node and p.id = any(screened))
+         and not is_reserved(p.id, e.id, e.group_id)
          or d.state = 'retrying' and d.blocked_at is null
             and d.due_at > now() + interval '1 s'
-         or p.owner = node and p.id = any(screened)
          -- Earlier releases leave held and blocked deliveries to any node.
          or has_older_node and d.due_at > now() + interval '1 s'
             and (d.state = 'retrying'

@@ -36,7 +36,14 @@ create table postrider.source (
   -- and the longest time for which a tenant has had some.
   parked_rows    bigint not null default 0,
   parked_percent bigint not null default 0,
-  parked_ms      bigint not null default 0
+  parked_ms      bigint not null default 0,
+
+  -- The `node.id` of the owner's process, whose proven death ends the lease.
+  node           uuid,
+  -- Another would-be owner that has fewer sources, and until when it is waited
+  -- for. The owner releases the lease, and only that one may take it.
+  successor      uuid,
+  reserved_until timestamptz
 );
 
 -- A row or message that a source could not publish. The source's owner deletes

@@ -23,6 +23,16 @@ struct lease_world {
   bool release_fails = false;
   std::vector<store::standing> told;
   bool drain = false;
+  bool has_older_node = true;
+  bool other_is_joining = false;
+  std::vector<node_load> loads; ///< of the other nodes
+  /// By partition: what this node keeps of one that it has handed over, and
+  /// what a former owner keeps of one that this node holds.
+  std::map<std::uint16_t, store::lease_release> handed;
+  std::map<std::uint16_t, actors::id_list> reserved;
+  std::map<std::uint16_t, uuid> successors;
+  bool reconnected = false; ///< since the last heartbeat
+  int seen_free = 0;        ///< at the last look
   int left = 0;
   int released = 0;
   int releases = 0; ///< statements
@@ -48,13 +58,25 @@ inline fake_store_actor::behavior_type
 fake_store(fake_store_actor::stateful_pointer<fake_store_state> self,
            lease_world* world) {
   return {
-      [=](atom::beat, store::standing how) -> caf::result<store::heartbeat> {
+      [=](atom::beat,
+          const store::node_report& report) -> caf::result<store::heartbeat> {
+        const auto how = report.how;
         if (world->away)
           return away();
         world->told.push_back(how);
         store::heartbeat out;
         for (const auto& [partition, epoch] : world->held)
-          out.held.push_back({partition, epoch});
+          out.held.push_back({.partition = partition,
+                              .epoch = epoch,
+                              .reserved = world->reserved[partition]});
+        for (const auto& [partition, kept] : world->handed)
+          out.held.push_back({.partition = partition,
+                              .epoch = kept.what.epoch,
+                              .handed_over = true});
+        world->reconnected = world->reconnected && world->hold;
+        out.has_older_node = world->has_older_node;
+        out.other_is_joining = world->other_is_joining;
+        out.loads = world->loads;
         out.live_nodes = world->live_nodes;
         out.drain = world->drain;
         if (how == store::standing::stalled)
@@ -79,11 +101,18 @@ fake_store(fake_store_actor::stateful_pointer<fake_store_state> self,
           }
         return out;
       },
-      [=](atom::release, const actors::lease_list& given) -> caf::result<bool> {
+      [=](atom::release,
+          const actors::release_list& given) -> caf::result<bool> {
         if (world->release_fails)
           return away();
         ++world->releases;
-        for (const auto& one : given) {
+        for (const auto& release : given) {
+          const auto& one = release.what;
+          world->handed.erase(one.partition);
+          if (!release.busy.empty())
+            world->handed.emplace(one.partition, release);
+          if (release.successor)
+            world->successors[one.partition] = *release.successor;
           const auto place = world->held.find(one.partition);
           if (place != world->held.end() && place->second == one.epoch) {
             world->held.erase(place);
@@ -106,7 +135,13 @@ fake_store(fake_store_actor::stateful_pointer<fake_store_state> self,
       [](atom::mark, const store::lease&, std::int64_t) -> caf::result<bool> {
         return true;
       },
-      [](atom::sweep) -> caf::result<int> { return 0; },
+      [=](atom::peek) -> caf::result<store::node_changes> {
+        if (world->away)
+          return away();
+        return store::node_changes{
+            !world->reconnected,
+            std::exchange(world->seen_free, world->free()) != world->free()};
+      },
       [=](atom::free) {
         for (auto& [promise, beat] : std::exchange(self->state.beats, {}))
           promise.deliver(beat);
@@ -167,7 +202,11 @@ protected:
 
   /// An attempt of this partition's driver is under way.
   void start_attempt(std::uint16_t partition) {
-    auto row = sample_row(partition + 1, partition + 1);
+    start_attempt(partition, partition + 1, partition + 1);
+  }
+  void start_attempt(std::uint16_t partition, std::int64_t id,
+                     std::int64_t endpoint) {
+    auto row = sample_row(id, endpoint);
     row.partition = partition;
     tell(driver(partition), atom::claimed_v,
          actors::work_list{{row, sample_event(row.id),

@@ -118,7 +118,7 @@ TEST_F(NodeSupervisor, SaysAgainWhoDrivesWhat) {
 
 TEST_F(NodeSupervisor, EndsNoDriverForTheWordOfAnother) {
   start_attempt(2);
-  tell(node_, atom::drained_v, std::uint16_t{2});
+  tell(node_, atom::drained_v, std::uint16_t{2}, actors::id_list{});
   finish_attempt(0);
   EXPECT_EQ(record_.settled.size(), 1u);
   EXPECT_EQ(read(), (partitions{0, 1, 2, 3}));
@@ -234,20 +234,16 @@ TEST_F(NodeSupervisor, SamplesForAllWhenItIsAlone) {
   EXPECT_FALSE(wanted);
 }
 
-TEST_F(NodeSupervisor, LooksMoreOftenWhileOthersAreAboutToGive) {
+TEST_F(NodeSupervisor, TakesAFreePartitionWithoutWaitingForAHeartbeat) {
   world_.live_nodes = 2;
   pass(2'100ms);
   world_.live_nodes = 1; // the other's have not expired yet
-  pass(2'000ms);
   const auto before = world_.told.size();
-  pass(2'000ms);
-  EXPECT_GE(world_.told.size(), before + 7);
+  pass(3'600ms);
+  EXPECT_LE(world_.told.size(), before + 3) << "waiting writes no more";
   world_.others.clear();
   pass(300ms);
   EXPECT_EQ(read(), (partitions{0, 1, 2, 3}));
-  const auto after = world_.told.size();
-  pass(2'000ms);
-  EXPECT_LE(world_.told.size(), after + 2) << "nothing to wait for";
 }
 
 TEST_F(NodeSupervisor, GivesEverythingBackWhileItIsDrained) {

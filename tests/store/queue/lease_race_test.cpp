@@ -70,8 +70,11 @@ protected:
         one.epoch = lease.epoch;
         all.hits += writer.settle(std::vector{one}).hit.front() ? 1 : 0;
       }
+    std::vector<store::lease_release> given;
+    for (const auto& lease : held)
+      given.push_back({lease});
     if (dice() % 10 < 6)
-      mine.release(held);
+      mine.release(given);
   }
 };
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <gtest/gtest.h>
+#include <map>
 #include <set>
 
 using namespace postrider;
@@ -25,6 +26,20 @@ protected:
     db(fmt::format("update postrider.partition set expires_at = now() - "
                    "interval '1 s' where owner = '{}'",
                    to_string(node_of(node))));
+  }
+  /// As if the node's last heartbeat were so long ago.
+  void silence(std::uint8_t node, int seconds) {
+    db(fmt::format(
+        "update postrider.node_lease set heartbeat_at = heartbeat_at "
+        "- interval '{0} s', expires_at = expires_at - interval "
+        "'{0} s' where node = '{1}'",
+        seconds, to_string(node_of(node))));
+  }
+  static void release(leases& by, std::span<const lease> some) {
+    std::vector<store::lease_release> given;
+    for (const auto& each : some)
+      given.push_back({each});
+    by.release(given);
   }
   leases one{url, node_of(1), "one", 1min};
   leases two{url, node_of(2), "two", 1min};
@@ -52,18 +67,19 @@ TEST_F(Leases, ReportsTheLeaseCountsOfOtherLiveNodes) {
   one.acquire(10);
   EXPECT_EQ(two.beat().held_by_others, std::vector{10});
   EXPECT_EQ(one.beat().held_by_others, std::vector{0});
-  one.beat(store::standing::leaving);
+  one.beat({store::standing::leaving});
   EXPECT_TRUE(two.beat().held_by_others.empty());
 }
 
-TEST_F(Leases, AcquiresEvenlySpacedPartitions) {
-  std::set<int> taken;
+TEST_F(Leases, AcquiresPartitionsInTheirSpreadOrder) {
+  std::map<int, int> free;
+  for (std::uint16_t partition = 0; partition < 256; ++partition)
+    free.emplace(spread_order(partition), partition);
   for (const int count : {64, 85, 1, 7, 200}) {
-    auto expected = taken;
-    const int total = 256 - static_cast<int>(taken.size());
-    for (int partition = 0, index = 0; partition < 256; ++partition)
-      if (!taken.contains(partition) && is_evenly_spaced(index++, count, total))
-        expected.insert(partition);
+    std::set<int> expected;
+    while (std::ssize(expected) < count && !free.empty())
+      expected.insert(free.extract(free.begin()).mapped());
+    std::set<int> taken;
     for (const auto& got : one.acquire(count))
       taken.insert(got.partition);
     ASSERT_EQ(taken, expected) << count;
@@ -86,8 +102,7 @@ TEST_F(Leases, ComparesTheNodesClockWithTheDatabases) {
 TEST_F(Leases, ForgetsANodeThatIsSilentForALeaseTime) {
   one.beat();
   two.beat();
-  db("update postrider.node set heartbeat_at = now() - interval '61 s' "
-     "where name = 'two'");
+  silence(2, 61);
   EXPECT_EQ(one.beat().live_nodes, 1);
 }
 
@@ -97,11 +112,11 @@ TEST_F(Leases, CountsOnlyNodesThatTakeLeases) {
   front.beat();
   two.beat();
   EXPECT_EQ(one.beat().live_nodes, 2);
-  two.beat(store::standing::leaving);
+  two.beat({store::standing::leaving});
   EXPECT_EQ(one.beat().live_nodes, 1);
   two.beat();
   EXPECT_EQ(one.beat().live_nodes, 2);
-  two.beat(store::standing::stalled);
+  two.beat({store::standing::stalled});
   EXPECT_EQ(one.beat().live_nodes, 1);
   two.beat();
   db("update postrider.node set drain = true where name = 'two'");
@@ -114,7 +129,7 @@ TEST_F(Leases, TellEachNodeItsPlaceAmongTheOthers) {
   one.beat();
   EXPECT_EQ(two.beat().rank, 1);
   EXPECT_EQ(one.beat().rank, 0);
-  one.beat(store::standing::leaving);
+  one.beat({store::standing::leaving});
   EXPECT_EQ(two.beat().rank, 0);
 }
 
@@ -122,18 +137,12 @@ TEST_F(Leases, TellEachNodeItsPlaceAmongTheOthers) {
 TEST_F(Leases, AreNotRenewedForANodeThatStandsStill) {
   one.beat();
   one.acquire(3);
-  db("update postrider.partition set expires_at = now() + interval '1 s' "
-     "where owner is not null");
-  one.beat(store::standing::stalled);
-  EXPECT_EQ(
-      db.one("select count(*) from postrider.partition where expires_at > "
-             "now() + interval '2 s'"),
-      "0");
+  one.beat();
+  silence(1, 61);
+  one.beat({store::standing::stalled});
+  EXPECT_EQ(two.beat().free, 256);
   EXPECT_EQ(one.beat().held.size(), 3u) << "renewed when it moves again";
-  EXPECT_NE(
-      db.one("select count(*) from postrider.partition where expires_at > "
-             "now() + interval '2 s'"),
-      "0");
+  EXPECT_EQ(two.beat().free, 253);
 }
 
 TEST_F(Leases, GivesNoPartitionToTwoOfManyAtOnce) {
@@ -222,7 +231,7 @@ TEST_F(Leases, RenewsNothingThatWasTakenWhileItWaited) {
 TEST_F(Leases, GivesBackAtOnce) {
   const auto mine = one.acquire(256);
   ASSERT_EQ(mine.size(), 256u);
-  one.release(std::span{mine}.first(4));
+  release(one, std::span{mine}.first(4));
   EXPECT_EQ(one.beat().held.size(), 252u);
   const auto taken = two.acquire(256);
   ASSERT_EQ(taken.size(), 4u);
@@ -233,9 +242,9 @@ TEST_F(Leases, GivesBackNothingOfALaterEpoch) {
   const auto mine = one.acquire(1);
   expire(1);
   ASSERT_EQ(two.acquire(256).size(), 256u);
-  one.release(mine);
+  release(one, mine);
   const held stale{{mine[0].partition, 1}};
-  two.release(stale);
+  release(two, stale);
   EXPECT_EQ(two.beat().held.size(), 256u);
 }
 
@@ -252,11 +261,10 @@ TEST_F(Leases, SweepsDeadNodes) {
   one.beat();
   two.beat();
   two.acquire(5);
-  EXPECT_EQ(one.sweep(), 0);
-  expire(2);
-  db("update postrider.node set heartbeat_at = now() - interval '601 s' "
-     "where name = 'two'");
-  EXPECT_EQ(one.sweep(), 5);
+  two.beat();
+  EXPECT_EQ(one.beat().free, 251);
+  silence(2, 601);
+  EXPECT_EQ(one.beat().free, 256);
   EXPECT_EQ(count("node"), "1");
 }
 
@@ -280,7 +288,7 @@ TEST_F(Leases, CountTakeoversFromThoseThatHadNotGivenBack) {
   expire(2);
   EXPECT_EQ(one.acquire(1).front().crashes, 2);
   const auto given = one.beat().held;
-  one.release(given);
+  release(one, given);
   EXPECT_EQ(two.acquire(1).front().crashes, 2); // no crash, and no calm either
 }
 
