@@ -1,8 +1,8 @@
-"""Changing `stream_sequence` keeps the order of an endpoint's backlog."""
+"""Changing `stream_sequence` or the group keeps the order of a backlog."""
 import threading
 import unittest
 
-from harness import TIMEOUT
+from harness import TIMEOUT, sql
 from ordering_case import OrderingCase
 
 
@@ -45,6 +45,43 @@ class TurnedOn(OrderingCase):
         self.turn_on("strict")
         self.assertEqual(self.finish(500), [
             (1, None), (1, "1"), (2, "2"), (3, "3"), (4, "4")])
+
+
+class Regrouped(OrderingCase):
+    def change_group(self, before, after):
+        path = self.endpoint(stream_sequence=True, timeout_seconds=1,
+                             order_group=before)
+        self.api.call("POST", f"{path}/pause", {})
+        self.send(1, 2, 3)
+        # As if event 1 had committed late, and had been numbered.
+        sql(self.db, """
+            update postrider.delivery set sequence = 7, stream_order = %s
+            where id = %s""", *sql(self.db, """
+            select max(id) * 16384 + 1, min(id) from postrider.delivery""")[0])
+        self.api.call("PATCH", path, {"order_group": after})
+        self.api.call("POST", f"{path}/resume", {})
+        self.wait_empty()
+        self.assertEqual([(request.number, request.sequence)
+                          for request in self.requests],
+                         [(1, "7"), (2, "1"), (3, "2")])
+
+    def test_nothing_is_numbered_under_a_former_group(self):
+        path = self.endpoint(stream_sequence=True)
+        self.api.call("POST", f"{path}/pause", {})
+        self.send(1)
+        [row] = sql(self.db, """
+            select array[partition], array[id], array[endpoint], array[stream],
+                   array[endpoint], id from postrider.delivery""")
+        self.api.call("PATCH", path, {"order_group": "g"})
+        self.assertEqual(sql(self.db, """
+            select * from postrider.number_in_order(%s::int2[], %s::int8[],
+              %s::int8[], %s::int8[], %s::int8[], %s)""", *row), [])
+
+    def test_a_late_commit_keeps_its_place_when_it_joins(self):
+        self.change_group(None, "g")
+
+    def test_a_late_commit_keeps_its_place_when_it_leaves(self):
+        self.change_group("g", None)
 
 
 if __name__ == "__main__":

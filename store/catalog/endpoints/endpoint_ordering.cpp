@@ -52,11 +52,12 @@ with sendable as materialized (
     and d.due_at is null
 ), handover as (
   select e.id, e.partition,
-         case when p.owner is not null and p.expires_at > now()
+         case when (p.owner is not null and p.expires_at > now()
+                    or postrider.is_reserved(p.id, e.id, e.group_id))
                    and exists (select from sendable)
               then coalesce(h.paused_at, now()) + interval '2 s'
                    + coalesce(e.timeout_ms * interval '1 ms',
-                              least(p.expires_at - n.heartbeat_at, '60 s'))
+                              least(n.lease_ms, 60000) * interval '1 ms')
          end as until
   from postrider.endpoint e join postrider.partition p on p.id = e.partition
   left join postrider.node n on n.id = p.owner
@@ -92,6 +93,41 @@ where id = $1::int8)";
 constexpr const char* leave_sql = R"(
 update postrider.endpoint set group_id = -nextval('postrider.endpoint_version')
 where id = $1::int8)";
+
+// A delivery that was numbered after a late commit has a position beyond its
+// id. This gives the last such delivery of each of the endpoint's streams.
+constexpr const char* displaced_sql = R"(
+select e.group_id, array_agg(d.partition) as partitions, array_agg(d.id) as ids,
+       array_agg(d.stream) as streams, array_agg(d.stream_order) as positions
+from (select distinct on (stream) partition, id, stream, stream_order
+      from postrider.delivery
+      where endpoint = $1::int8 and stream_order is not null
+      order by stream, stream_order desc offset 0) d
+join postrider.endpoint e on e.id = $1::int8
+group by e.group_id)";
+
+// Since they have their numbers, this only creates the counters.
+constexpr const char* create_counters_sql = R"(
+select from postrider.number_deliveries(
+  $1::int2[], $2::int8[], array_fill($3::int8, array[cardinality($2::int8[])]),
+  $4::int8[]))";
+
+constexpr const char* raise_counters_sql = R"(
+update postrider.stream_counter c
+set stream_order = greatest(c.stream_order, d.stream_order)
+from unnest($2::int8[], $3::int8[]) as d(stream, stream_order)
+where c.scope = $1::int8 and c.stream = d.stream)";
+
+/// In its new scope, the endpoint's other deliveries have to follow those.
+void carry_stream_positions(transaction& work, std::int64_t endpoint) {
+  for (const auto& row : work.exec_params(displaced_sql, endpoint)) {
+    const auto text = [&](const char* column) { return row[column].c_str(); };
+    work.exec_params(create_counters_sql, text("partitions"), text("ids"),
+                     text("group_id"), text("streams"));
+    work.exec_params0(raise_counters_sql, text("group_id"), text("streams"),
+                      text("positions"));
+  }
+}
 
 /// The first field that needs the current release; empty if there is none.
 std::string newer_field(const endpoint_fields& to) {
@@ -206,8 +242,8 @@ void change_ordering(transaction& work, std::int64_t endpoint,
   if (!fields.ordering && !fields.gap_timeout && !fields.order_group)
     return;
   const auto was = work.exec_params1(
-      "select ordering, gap_timeout_ms, coalesce(order_group, '') "
-      "from postrider.endpoint where id = $1::int8",
+      "select ordering, gap_timeout_ms, coalesce(order_group, ''), "
+      "stream_sequence from postrider.endpoint where id = $1::int8",
       endpoint);
   const bool regrouped =
       fields.order_group && *fields.order_group != was[2].c_str();
@@ -218,10 +254,17 @@ void change_ordering(transaction& work, std::int64_t endpoint,
     work.exec_params("select postrider.wake_streams($1::int8)", endpoint);
   if (!regrouped)
     return;
+  const bool is_numbered = was[3].as<bool>();
+  if (is_numbered) // stops `number_in_order` until the commit
+    work.exec_params("select pg_advisory_xact_lock(7305453, "
+                     "postrider.ordering_lock_key($1::int8))",
+                     endpoint);
   if (fields.order_group->empty())
     work.exec_params0(leave_sql, endpoint);
   else
     join_order_group(work, endpoint, *fields.order_group);
+  if (is_numbered)
+    carry_stream_positions(work, endpoint);
 }
 
 } // namespace postrider::store

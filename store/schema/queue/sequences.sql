@@ -82,7 +82,8 @@ end $$;
 --
 -- The caller has seen every commit up to the id `committed`. A held delivery
 -- above it may have predecessors that the caller has yet to read. It is then left
--- out, with the rest of its stream.
+-- out, with the rest of its stream. So is an endpoint whose order group is being
+-- changed, or has been: that change carries over only the positions that it sees.
 create or replace function postrider.number_in_order(
   partitions smallint[], ids bigint[], scopes bigint[], streams bigint[],
   endpoints bigint[], committed bigint, most int default 2000)
@@ -97,7 +98,8 @@ set enable_mergejoin = off
 set jit = off as $$
 #variable_conflict use_column
 declare
-  asked bigint[] := ids;
+  asked bigint[];
+  regrouped bigint[];
   one record;
   wanted record;
   earlier record;
@@ -106,6 +108,27 @@ declare
   highest bigint := 9223372036854775807;
   /*citus: homes smallint[]; */
 begin
+  regrouped := array(
+    select w.id from (select distinct unnest(endpoints) offset 0) as w(id)
+    where not pg_try_advisory_xact_lock_shared(7305453, ordering_lock_key(w.id)));
+  regrouped := regrouped || array(
+    select w.endpoint
+    from (select distinct * from unnest(endpoints, scopes)) as w(endpoint, scope)
+    join endpoint as e on e.id = w.endpoint
+    where coalesce(e.group_id, e.id) <> w.scope);
+  if regrouped <> '{}' then
+    select array_agg(u.partition), array_agg(u.id), array_agg(u.scope),
+           array_agg(u.stream), array_agg(u.endpoint)
+    into partitions, ids, scopes, streams, endpoints
+    from unnest(partitions, ids, scopes, streams, endpoints)
+           as u(partition, id, scope, stream, endpoint)
+    where u.endpoint <> all(regrouped);
+    if ids is null then
+      return;
+    end if;
+  end if;
+  asked := ids;
+
   for one in
     select m.member, w.scope
     from (select distinct * from unnest(endpoints, scopes)) as w(endpoint, scope)
