@@ -178,14 +178,28 @@ void add_several_nodes(CLI::App& bench, action& chosen) {
             "Pairs of runs; the one with the median ratio is reported");
   add_percent(*command, "--keep-cpu", own.tolerance, 1e6,
               "Fail if CPU per delivery rises by more than this");
+  add_count(
+      *command, "--slots", own.slots, 10'000,
+      "Measure scaling instead, with so many requests in flight per node");
+  add_rate(*command, "--rate", own.rate,
+           "With --slots: events per second of the Zipf traffic");
+  add_duration_option(
+      *command, "--warm-up", own.warm_up,
+      "With --slots: time for the nodes to balance that traffic "
+      "(default 45s)");
+  add_duration_option(*command, "--duration", own.duration,
+                      "With --slots: measured time per phase (default 15s)");
   add_bench_options(*command, options->all, false);
   command->footer(
       "One producer publishes at full speed, 500 events per transaction, "
       "while\n"
       "one node delivers. The run is repeated with several nodes sharing the\n"
       "partitions. Compares CPU per delivery across all processes.\n\n"
+      "With --slots, 1, 2, 4 and up to --nodes nodes drain a backlog to a\n"
+      "receiver that responds every 100 ms. Then they share Zipf traffic.\n\n"
       "EXAMPLES\n"
       "  postrider bench nodes\n"
+      "  postrider bench nodes --slots 16 --nodes 8 --endpoints 1000\n"
       "  postrider bench nodes --nodes 5 --events 300000");
   run_with(*command, chosen, options, bench_nodes);
 }

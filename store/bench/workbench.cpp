@@ -195,8 +195,9 @@ bool workbench::settle() {
 }
 
 bool workbench::in_use() {
-  return impl_->ask<bool>("select exists (select 1 from postrider.partition "
-                          "where owner <> $1::uuid and expires_at > now())",
+  return impl_->ask<bool>("select exists (select 1 from postrider.partition p "
+                          "where owner <> $1::uuid "
+                          "and postrider.lease_expiry(p) > now())",
                           nobody);
 }
 
@@ -219,6 +220,24 @@ void workbench::free_leases() {
 bool workbench::leased() {
   return impl_->ask<bool>("select bool_and(owner is not null and "
                           "expires_at > now()) from postrider.partition");
+}
+
+std::int64_t workbench::moves_of_partitions() {
+  return impl_->ask<std::int64_t>("select sum(epoch) from postrider.partition");
+}
+
+std::vector<workbench::placement>
+workbench::placements(endpoint_ids endpoints) {
+  return impl_->link().run([&](transaction& work) {
+    std::vector<placement> out;
+    for (const auto& row : work.exec_params(
+             "select p.id, p.owner from unnest($1::int8[]) with ordinality "
+             "as given(id, place) join postrider.endpoint e using (id) "
+             "join postrider.partition p on p.id = e.partition order by place",
+             number_array(endpoints)))
+      out.push_back({row[0].as<int>(), row[1].c_str()});
+    return out;
+  });
 }
 
 bool workbench::shared_by(int nodes) {

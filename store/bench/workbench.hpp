@@ -81,6 +81,14 @@ public:
   bool leased();
   /// Whether so many nodes hold all of them, each its fair share.
   bool shared_by(int nodes);
+  /// How often partitions have changed hands so far.
+  std::int64_t moves_of_partitions();
+  struct placement {
+    int partition = 0;
+    std::string owner;
+  };
+  /// Of each endpoint, in the same order.
+  std::vector<placement> placements(endpoint_ids endpoints);
 
   /// Bytes of WAL that were written so far.
   std::int64_t wal();

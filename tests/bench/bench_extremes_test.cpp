@@ -136,6 +136,21 @@ TEST(BenchNodes, DeliversTheSameWithOneNodeAndWithThree) {
   expect_all_delivered(phases[1].at("facts"), 2400);
 }
 
+TEST(BenchNodes, GivesEachNodeTheSameSlots) {
+  const auto run = bench_on_given({"nodes", "--slots", "2", "--nodes", "2",
+                                   "--endpoints", "16", "--rate", "50",
+                                   "--warm-up", "1s", "--duration", "1s"});
+  // Its verdicts depend on the speed of the machine.
+  ASSERT_TRUE(run.status == 0 || run.status == 8) << run.output;
+  EXPECT_EQ(run.report.at("faults").size(), 0u) << run.output;
+  const auto& phases = run.report.at("phases");
+  EXPECT_EQ(names_of(phases),
+            (std::vector<std::string>{"1 node", "2 nodes", "Zipf, 2 nodes"}));
+  EXPECT_LE(phases[0].at("count"), 20);
+  EXPECT_GT(phases[1].at("count"), 20);
+  EXPECT_GE(phases[2].at("facts").at("busiest_percent_of_mean"), 100);
+}
+
 TEST(BenchNodes, FailsWhenSomethingCameTwiceBetweenThem) {
   const auto run = bench_on_given(
       {"nodes", "--endpoints", "16", "--events", "600", "--receiver-fault",

@@ -104,6 +104,10 @@ void receiver_handle::hold() {
   tell("hold");
 }
 
+void receiver_handle::answer_held() {
+  tell("answer-held");
+}
+
 void receiver_handle::release() {
   tell("release");
 }

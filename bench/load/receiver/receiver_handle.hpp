@@ -32,6 +32,8 @@ public:
   void refuse(int attempts);
   /// Requests wait for their answer until `release`.
   void hold();
+  /// Answers those that wait, and goes on holding later ones.
+  void answer_held();
   void release();
   arrival_totals totals();
   std::vector<overtaking> overtakings() { return ask_pairs("overtakings"); }

@@ -188,6 +188,8 @@ void bench_receiver::obey_answer(const std::string& verb,
     words >> refused_attempts_;
   } else if (verb == "hold") {
     answer_ = net::sink_answer::later;
+  } else if (verb == "answer-held") {
+    sink_.release();
   } else if (verb == "release") {
     answer_ = net::sink_answer::done;
     sink_.release();

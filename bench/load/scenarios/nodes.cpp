@@ -28,9 +28,14 @@ bench_phase part(bench_stage& stage, std::size_t nodes, std::uint64_t first,
 
 void set_up(const nodes_options& options, stage_options& stage) {
   stage.groups = {{.count = options.endpoints}};
+  if (options.slots > 0)
+    stage.settings.push_back(
+        fmt::format("limits.tenant_max_in_flight={}", options.slots));
 }
 
 bench_report bench_nodes(bench_stage& stage, const nodes_options& options) {
+  if (options.slots > 0)
+    return bench_scaling(stage, options);
   auto report = stage.start_report("nodes");
   report.settings.emplace_back("events", std::to_string(options.events));
   report.settings.emplace_back("nodes", std::to_string(options.nodes));

@@ -166,7 +166,7 @@ struct deep_options {
   std::uint64_t held = 0;        ///< deliveries held beside it
   bool snapshot = false;         ///< another session holds one meanwhile
   std::size_t rounds = 5;
-  double tolerance = 10;         ///< percent of CPU for one
+  double tolerance = 10; ///< percent of CPU for one
 };
 
 void set_up(const deep_options& options, stage_options& stage);
@@ -191,10 +191,18 @@ struct nodes_options {
   std::uint64_t events = 100'000;
   std::size_t rounds = 5;
   double tolerance = 10; ///< percent of CPU for one
+  /// Requests in flight on each node; 0: compare CPU instead of scaling.
+  std::size_t slots = 0;
+  double rate = 1'000;                       ///< of the Zipf traffic
+  std::chrono::milliseconds warm_up{45'000}; ///< for the nodes to balance it
+  std::chrono::milliseconds duration{15'000};
 };
 
 void set_up(const nodes_options& options, stage_options& stage);
 /// What a delivery costs when one node does all, and when several share it.
 bench_report bench_nodes(bench_stage& stage, const nodes_options& options);
+/// With `slots`: how throughput grows with the nodes, and how evenly they share
+/// Zipf traffic.
+bench_report bench_scaling(bench_stage& stage, const nodes_options& options);
 
 } // namespace postrider::app
