@@ -8,6 +8,7 @@ from datetime import datetime
 
 import harness
 from observations import LEASE, Call
+from outages import Outages
 from settings import MIN_TIMEOUT
 
 MAX_NODES = 3
@@ -38,7 +39,7 @@ health_policy = "fixed"
 rate = 200
 headers = { X-Profile = "declared" }
 """
-LEASE_LOSS = "lost partition|releasing all leases|heartbeat failed"
+OUTAGES = ("freeze", "drop_lease_connection", "restart_database", "drain_node")
 
 
 def unix_time(text):
@@ -102,14 +103,15 @@ class Node:
 class Cluster:
     """One thread changes the membership; any thread may send requests."""
 
-    def __init__(self, db, config, tables, folder):
-        self.db, self.config, self.folder = db, config, folder
+    def __init__(self, database, config, tables, folder):
+        self.database, self.config, self.folder = database, config, folder
+        self.db = database.url
+        self.outages = Outages(self)
         self.tables = tables
         self.started = []
         self.live = []
         self.calls = [Call("reload_all", 0, 0,
                            detail=config.get("retention.payloads"))]
-        self.kills = []
 
     def join(self, role):
         node = Node(f"n{len(self.started)}-{role}", role, self.config,
@@ -122,7 +124,7 @@ class Cluster:
         self.live = [other for other in self.live if other is not node]
         node.stop(gracefully)
         if not gracefully and node.role != "api":
-            self.kills.append(time.time())
+            self.outages.crashes.append(time.time())
 
     def reload_all(self, config):
         began = time.time()
@@ -140,6 +142,8 @@ class Cluster:
         node = self.node(step["node"])
         if step["do"] == "reload":
             node.reload(step["config"])
+        elif step["do"] in OUTAGES:
+            getattr(self.outages, step["do"])(node, step)
         elif step["do"] != "join":
             self.remove(node, gracefully=step["do"] == "leave")
         elif len(self.live) < MAX_NODES:

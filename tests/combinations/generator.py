@@ -8,6 +8,7 @@ import math
 import random
 
 from lifetime_generator import add_lifetimes
+from outage_generator import add_outages
 from settings import (AT_START, ENDPOINT_FIELDS, GRANTS, GROUP_FIELDS,
                       LARGE_BYTES, LARGE_STREAMS, PROVIDERS, RELOADABLE,
                       SHARED_SOURCES, SOURCES, WEBHOOKS, draw)
@@ -225,4 +226,4 @@ def generate(seed):
             f"t{TENANTS}": limited_tenant(rng, f"t{TENANTS}")},
         "old_snapshot": seed % 3 == 1,
         "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}
-    return add_lifetimes(script, seed, SECONDS)
+    return add_outages(add_lifetimes(script, seed, SECONDS), seed, SECONDS)

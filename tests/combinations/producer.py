@@ -5,7 +5,7 @@ import random
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
+from contextlib import ExitStack, closing
 from datetime import datetime, timezone
 
 import psycopg2
@@ -55,6 +55,7 @@ class Producer:
         self.cluster, self.seen, self.sources = cluster, seen, sources
         self.count = 0
         self.connection = psycopg2.connect(cluster.db)
+        self.restarts = 0  # of the database, when it connected
         self.background = ThreadPoolExecutor(8)
         self.open_transactions = []
 
@@ -97,14 +98,26 @@ class Producer:
         elif step["via"] == "batch":
             self.post(step, events)
         elif "open_for" in step:
-            connection = psycopg2.connect(self.cluster.db)
-            self.insert(connection, events)
-            self.open_transactions.append(self.background.submit(
-                self.end_later, connection, events, step))
+            with ExitStack() as stack:
+                stack.enter_context(self.cluster.database.in_use())
+                connection = stack.enter_context(
+                    closing(psycopg2.connect(self.cluster.db)))
+                self.insert(connection, events)
+                self.open_transactions.append(self.background.submit(
+                    self.end_later, stack.pop_all(), connection, events, step))
         else:
+            self.commit(events)
+
+    def commit(self, events):
+        database = self.cluster.database
+        with database.in_use():
+            if self.restarts != database.restarts:
+                self.restarts = database.restarts
+                self.connection.close()
+                self.connection = psycopg2.connect(database.url)
             self.insert(self.connection, events)
             self.connection.commit()
-            self.accept(events)
+        self.accept(events)
 
     def large_event(self):
         """The id of the tenant's large event, if it has one yet."""
@@ -166,8 +179,8 @@ class Producer:
             event.began, event.written = began, written
         return uuids
 
-    def end_later(self, connection, events, step):
-        with closing(connection):
+    def end_later(self, resources, connection, events, step):
+        with resources:
             time.sleep(step["open_for"])
             if not step["rollback"]:
                 connection.commit()

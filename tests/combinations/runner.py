@@ -6,11 +6,12 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager, suppress
 
 import psycopg2
-from cluster import LEASE_LOSS, Cluster, unix_time
+from cluster import Cluster, unix_time
 from facts import Facts
-from harness import PollTimeout, database, migrated_database, poll, sql
+from harness import PollTimeout, database, poll, sql
 from http_receiver import http_receiver
 from observations import Attempt, Delivery
+from outages import database_for
 from outboxes import TABLES, Outboxes
 from payload_rules import REMOVED_WITHIN, overdue
 from problem_rules import RULES as PROBLEM_RULES
@@ -196,21 +197,21 @@ def run(script, broker_port, folder):
     requests = []
     grants = {name: part.get("grant", "file")
               for name, part in script["tenants"].items()}
-    with migrated_database() as db, \
-            old_snapshot(db, script.get("old_snapshot")), \
+    with database_for(script) as own, \
+            old_snapshot(own.url, script.get("old_snapshot")), \
             http_receiver(requests, needs_nginx(script)) as receiver, \
             rabbitmq_peers(script, broker_port, requests) as (broker, queue), \
             database("template0") as app_db, \
             closing(Outboxes(app_db)) as outboxes, \
             closing(SqsReceiver(grants, receiver.modes, requests,
                                 folder)) as sqs, \
-            closing(Cluster(db, script["config"], {
+            closing(Cluster(own, script["config"], {
                 "source": sources_of(script, outboxes, queue),
                 "grant": list(map(sqs.grant, grants))}, folder)) as cluster:
         tenants = set_up(script, cluster, receiver, broker, sqs, outboxes,
                          queue)
         with closing(ProblemWatch(cluster, tenants)):
-            with rebalancing(db, script.get("rebalance_at")):
+            with rebalancing(own.url, script.get("rebalance_at")):
                 play_all(script, cluster, tenants)
             for tenant in tenants:
                 read_history(tenant)
@@ -222,7 +223,7 @@ def run(script, broker_port, folder):
             tenant.seen.calls += cluster.calls
             await_removals(tenant, ended)
     requests.sort(key=lambda request: request.arrived)
-    crashes = cluster.kills + [at for at, _ in cluster.logged(LEASE_LOSS)]
+    crashes = cluster.outages.possible_repeats()
     for tenant in tenants:
         seen = tenant.seen
         seen.requests = [request for request in requests
