@@ -153,6 +153,7 @@ await dashboardSuite(async (suite) => {
   await test("a drained node is reported", async ({ page, open }) => {
     await open("/nodes");
     await loaded(page, "Nodes");
+    await page.getByRole("columnheader", { name: "Attempts/s" }).waitFor();
     await expectAccessible(page, "nodes");
     await press(page, "Drain");
     await press(page, "Drain node");

@@ -175,6 +175,7 @@ export interface Node {
   started_at: string;
   heartbeat_at: string;
   leases: number;
+  load: number;
 }
 
 export interface DiskShare {

@@ -8,6 +8,7 @@ import { useResource } from "../../api/resource";
 import { Load } from "../../components/States";
 import { Table, TwoLines } from "../../components/Table";
 import { Time } from "../../components/Time";
+import { formatCompact } from "../../lib/format";
 import { path } from "../../lib/router";
 
 function DrainButton({ node }: { node: Node }): VNode | null {
@@ -66,6 +67,11 @@ export function NodesPage(): VNode {
                   title: "Partitions",
                   kind: "number",
                   cell: (row) => row.leases,
+                },
+                {
+                  title: "Attempts/s",
+                  kind: "number",
+                  cell: (row) => formatCompact(row.load),
                 },
                 {
                   title: "Started",
