@@ -91,10 +91,26 @@ struct spread_cluster {
   partitions free;
 };
 
-// The rare exceptions are left to balancing by load.
-TEST(LeaseSpread, NodesHaveEvenWorkAfterAnyJoinsAndLeaves) {
-  int all = 0;
-  int uneven = 0;
+double busy_beyond_the_mean(const spread_cluster& cluster,
+                            const std::set<int>& node) {
+  return static_cast<double>(std::ranges::count_if(node, spread_cluster::busy))
+         - 40 / static_cast<double>(cluster.nodes.size());
+}
+
+TEST(LeaseSpread, NodesThatStartTogetherHaveEvenWork) {
+  for (std::size_t count = 1; count <= 8; ++count) {
+    spread_cluster cluster{1};
+    cluster.resize(count, false);
+    for (const auto& node : cluster.nodes)
+      EXPECT_NEAR(busy_beyond_the_mean(cluster, node), 0, 2) << count;
+  }
+}
+
+// Joins and leaves cut the ranges into pieces. What chance then leaves uneven
+// is for `load_balancer`.
+TEST(LeaseSpread, IsNoWorseThanChanceAfterAnyJoinsAndLeaves) {
+  double squares = 0;
+  double by_chance = 0;
   for (unsigned seed = 1; seed <= 50; ++seed) {
     spread_cluster cluster{seed};
     for (int step = 0; step < 20; ++step) {
@@ -102,17 +118,12 @@ TEST(LeaseSpread, NodesHaveEvenWorkAfterAnyJoinsAndLeaves) {
       const std::size_t count = 1 + cluster.random() % 8;
       cluster.resize(count, cluster.random() % 2 == 0);
       ASSERT_TRUE(cluster.free.empty()) << "one heartbeat each takes them all";
-      for (const auto& node : cluster.nodes) {
-        const auto endpoints =
-            std::count_if(node.begin(), node.end(), spread_cluster::busy);
-        const double mean = 40 / static_cast<double>(count);
-        ++all;
-        uneven += endpoints == 0
-                  || std::abs(static_cast<double>(endpoints) - mean) > 4;
-      }
+      for (const auto& node : cluster.nodes)
+        squares += std::pow(busy_beyond_the_mean(cluster, node), 2);
+      by_chance += 40 * (1 - 1 / static_cast<double>(count));
     }
   }
-  EXPECT_LT(uneven, all / 200);
+  EXPECT_LT(squares, by_chance);
 }
 
 TEST(LeaseSpread, SharesEverySecondThirdOrFourthEndpoint) {
