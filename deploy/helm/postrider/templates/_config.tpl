@@ -30,7 +30,7 @@ A TOML value. Helm reads every number as a float, which toToml would write as
 {{- define "postrider.tomlTable" -}}
 {{- range $key, $value := . }}
 {{- /* These take "on" or "off", which YAML reads as booleans unless quoted. */}}
-{{- if and (kindIs "bool" $value) (has $key (list "hold_ddl" "notify" "pack_successes" "svix_payload_retention" "validate")) }}
+{{- if and (kindIs "bool" $value) (has $key (list "fast_takeover" "hold_ddl" "notify" "pack_successes" "svix_payload_retention" "validate")) }}
 {{- $value = ternary "on" "off" $value }}
 {{- end }}
 {{- if not (kindIs "invalid" $value) }}
