@@ -112,8 +112,13 @@ class Railhook(GuideCase):
 
     def check_recording_rules(self):
         rules = self.block("Monitor", "yaml")
-        metrics = self.admin.request("GET", "/metrics").body.decode()
-        samples = re.findall(r"(?m)^(postrider_\S+) (\d[\d.]*)$", metrics)
+
+        def metrics():
+            return self.admin.request("GET", "/metrics").body.decode()
+
+        # The backlog's metrics appear with its first periodic sample.
+        self.until(lambda: "\npostrider_deliveries{" in metrics())
+        samples = re.findall(r"(?m)^(postrider_\S+) (\d[\d.]*)$", metrics())
         (self.folder / "rules.yml").write_text(rules)
         (self.folder / "test.yml").write_text(json.dumps({
             "rule_files": ["rules.yml"],
