@@ -5,6 +5,8 @@
 #include "tests/api/keyed_catalog.hpp"
 #include "tests/support/time_difference.hpp"
 
+#include <array>
+
 namespace postrider {
 namespace {
 
@@ -16,14 +18,17 @@ protected:
   /// to the middle, fresh ones each time.
   template <class LookUp>
   double difference_of(LookUp look_up) const {
-    std::vector<std::string> guesses(at_once);
+    // Both kinds are prepared by the same instructions, in the same buffers.
+    const std::array beginnings{api::fresh_key(), right_};
+    std::vector guesses(at_once, right_);
     return testing::time_difference(
         2, 2'000,
         [&](std::size_t kind) {
+          for (auto& guess : guesses)
+            beginnings.at(kind).copy(guess.data(), guess.size() / 2);
           for (auto& guess : guesses) {
-            guess = api::fresh_key();
-            if (kind == 1)
-              guess.replace(0, right_.size() / 2, right_, 0, right_.size() / 2);
+            const auto half = guess.size() / 2;
+            api::fresh_key().copy(&guess[half], guess.size() - half, half);
           }
         },
         [&](std::size_t) {

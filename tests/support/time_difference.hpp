@@ -4,6 +4,8 @@
 #include <chrono>
 #include <cmath>
 #include <cstddef>
+#include <numeric>
+#include <random>
 #include <vector>
 
 namespace postrider::testing {
@@ -38,22 +40,26 @@ inline double paired_t(std::vector<double> times,
 
 /// The largest `paired_t` between the first of so many kinds of work and any
 /// other, each done `rounds` times. `work(kind)` is timed, `prepare(kind)`
-/// before it is not. None of them always comes first.
+/// before it is not. The order is random: a fixed one can be in step with other
+/// cycles, such as the allocator's reuse of addresses, and so favour a kind.
 template <class Prepare, class Work>
 double time_difference(std::size_t kinds, int rounds, Prepare prepare,
                        Work work) {
   using clock = std::chrono::steady_clock;
   std::vector<std::vector<double>> times(kinds);
-  for (int round = 0; round < rounds; ++round)
-    for (std::size_t turn = 0; turn < kinds; ++turn) {
-      const auto kind = (turn + static_cast<std::size_t>(round)) % kinds;
+  std::vector<std::size_t> order(kinds);
+  std::iota(order.begin(), order.end(), 0);
+  std::mt19937 random{1};
+  for (int round = 0; round < rounds; ++round) {
+    std::shuffle(order.begin(), order.end(), random);
+    for (const auto kind : order) {
       prepare(kind);
       const auto from = clock::now();
       work(kind);
-      times[kind].push_back(
-          std::chrono::duration<double, std::nano>(clock::now() - from)
-              .count());
+      const std::chrono::duration<double, std::nano> took = clock::now() - from;
+      times[kind].push_back(took.count());
     }
+  }
   double most = 0;
   for (std::size_t kind = 1; kind < kinds; ++kind)
     most = std::max(most, paired_t(times[0], times[kind]));
