@@ -21,10 +21,9 @@ void node_state::drive(const store::lease& lease) {
   what.begin_before = what.flights->extend(lease, good_until);
   // Half way from `good_until` to the end of the lease.
   what.abort_after = options.lease_time / 10;
-  const auto& worker =
-      workers[worker_for_partition(lease.partition, workers.size())];
+  const auto worker = worker_of(lease.partition);
   auto driver = spawn_partition(self->system(), std::move(what),
-                                {worker, reader, self, health, store});
+                                {workers[worker], reader, self, health, store});
   if (lease.crashes >= careful_after)
     options.partition.log(
         level::warn, name,
@@ -37,7 +36,17 @@ void node_state::drive(const store::lease& lease) {
   auto& one = mine[lease.partition];
   one.lease = lease;
   one.driver = driver;
+  one.worker = worker;
   changed = true;
+}
+
+std::size_t node_state::worker_of(std::uint16_t partition) const {
+  if (const auto known = mine.find(partition); known != mine.end())
+    return known->second.worker;
+  std::vector<int> counts(workers.size());
+  for (const auto& [other, one] : mine)
+    ++counts[one.worker];
+  return worker_for_partition(partition, counts);
 }
 
 /// Acts on a lease that a heartbeat has listed.

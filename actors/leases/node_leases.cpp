@@ -7,7 +7,6 @@
 #include "core/supervision/lock_watch.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <utility>
 
 namespace postrider::actors {
@@ -297,13 +296,14 @@ int node_state::active() const {
 }
 
 void node_state::shed(int count) {
-  std::map<int, driven*, std::greater<>> kept;
-  for (auto& [partition, one] : mine)
+  std::vector<std::uint16_t> held;
+  for (const auto& [partition, one] : mine)
     if (!one.release)
-      kept.emplace(spread_order(partition), &one);
-  for (const auto& [order, one] : kept)
-    if (count-- > 0)
-      begin_drain(*one);
+      held.push_back(partition);
+  int kept = active() - count;
+  for (const auto partition : spread_order(std::move(held), kept))
+    if (kept-- <= 0)
+      begin_drain(mine.at(partition));
 }
 
 bool node_state::was_away() const {

@@ -38,6 +38,7 @@ struct node_state {
   struct driven {
     store::lease lease;
     partition_actor driver;
+    std::size_t worker = 0; ///< in `workers`
     /// Set once it drains.
     std::optional<store::lease_release> release = {};
     bool replacing = false; ///< its driver was told to end, to be started again
@@ -77,6 +78,7 @@ struct node_state {
   // -- drivers ---------------------------------------------------------------
 
   void drive(const store::lease& lease);
+  std::size_t worker_of(std::uint16_t partition) const;
   void follow(const store::lease& lease);
   void begin_drain(driven& one, std::optional<uuid> successor = {});
   void end(const partition_actor& driver);

@@ -67,19 +67,24 @@ select r.partition, r.epoch, 0, 0, true, null, '' from reserved r
 where r.node = $1::uuid and r.expires_at = postrider.until_node_expires()
 order by 1)";
 
+inline constexpr const char* free_partitions = R"(
+select id from postrider.partition
+where owner is null or owner <> $1::uuid and expires_at <= now() order by id)";
+
 // A row that another node renews or takes at this moment is passed over; one
 // that was renewed before the lock is looked at again and found taken. What
 // this node let expire itself is renewed by its next heartbeat, which also ties
-// the new leases to the node's. The order is `spread_order`.
+// the new leases to the node's. $4 is the partitions, in order of preference.
 inline constexpr const char* acquire_leases = R"(
 with free as (
   select id, owner is not null as crashed
   from postrider.partition f
+  join unnest($4::int2[]) with ordinality as wanted(id, place) using (id)
   where (owner is null or owner <> $1::uuid and expires_at <= now())
     and not exists (select from postrider.reservation r
                     where r.partition = f.id and r.node = $1::uuid
                       and r.expires_at = postrider.until_node_expires())
-  order by id::int8 * 40503 % 65536 limit $3::int4 for update of f skip locked
+  order by place limit $3::int4 for update of f skip locked
 )
 update postrider.partition p
 set owner = $1::uuid, epoch = p.epoch + 1,

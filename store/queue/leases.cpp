@@ -3,6 +3,7 @@
 #include "core/failpoint.hpp"
 #include "core/supervision/caution.hpp"
 #include "core/supervision/clock_skew.hpp"
+#include "core/supervision/lease_spread.hpp"
 #include "store/history/history_watch.hpp"
 #include "store/migrations.hpp"
 #include "store/pg/session.hpp"
@@ -231,10 +232,16 @@ node_changes leases::watch() {
 
 std::vector<lease> leases::acquire(int count) {
   return impl_->link.run([&](transaction& work) {
+    std::vector<std::uint16_t> free;
+    for (const auto& row :
+         work.exec_params(as_claimed(statements::free_partitions), impl_->node))
+      free.push_back(row[0].as<std::uint16_t>());
+    const auto ordered = spread_order(std::move(free), count);
+    const std::vector<std::int64_t> wanted{ordered.begin(), ordered.end()};
     std::set<int> taken;
     for (const auto& row :
          work.exec_params(as_claimed(statements::acquire_leases), impl_->node,
-                          impl_->lease_time, count))
+                          impl_->lease_time, count, number_array(wanted)))
       taken.insert(row[0].as<int>());
     // Its snapshot has every reservation of those that were taken.
     auto out = impl_->held(work);

@@ -74,11 +74,13 @@ actors::lease_list model_database::acquire(const asker& by, int count) {
   const auto is_free = [&](const auto& one) {
     return one.name.empty() || (one.owner != by.node && one.expires <= now());
   };
-  std::map<int, std::uint16_t> free;
+  std::vector<std::uint16_t> free;
   for (std::uint16_t i = 0; i < leases_.size(); ++i)
-    if (is_free(leases_[i]) && !has_reserved(by, i))
-      free.emplace(spread_order(i), i);
-  for (const auto& [order, partition] : free) {
+    if (is_free(leases_[i]))
+      free.push_back(i);
+  for (const auto partition : spread_order(free, count)) {
+    if (has_reserved(by, partition))
+      continue;
     if (count-- <= 0)
       break;
     auto& one = leases_[partition];

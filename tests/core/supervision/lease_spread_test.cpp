@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
-#include <cmath>
 #include <numeric>
 #include <random>
 #include <set>
@@ -12,14 +11,6 @@
 
 namespace postrider {
 namespace {
-
-std::vector<int> in_spread_order(const std::set<int>& partitions) {
-  std::vector<int> out{partitions.begin(), partitions.end()};
-  std::ranges::sort(out, {}, [](int partition) {
-    return spread_order(static_cast<std::uint16_t>(partition));
-  });
-  return out;
-}
 
 /// Nodes that follow the rules, with endpoints on partitions 1 to 40.
 struct spread_cluster {
@@ -35,7 +26,7 @@ struct spread_cluster {
 
   static partitions extract(partitions& from, int count) {
     partitions picked;
-    for (const int partition : in_spread_order(from))
+    for (const int partition : spread_order({from.begin(), from.end()}, count))
       if (count-- > 0)
         picked.insert(partition);
     std::erase_if(from, [&](int one) { return picked.contains(one); });
@@ -91,26 +82,18 @@ struct spread_cluster {
   partitions free;
 };
 
-double busy_beyond_the_mean(const spread_cluster& cluster,
-                            const std::set<int>& node) {
-  return static_cast<double>(std::ranges::count_if(node, spread_cluster::busy))
-         - 40 / static_cast<double>(cluster.nodes.size());
-}
-
 TEST(LeaseSpread, NodesThatStartTogetherHaveEvenWork) {
   for (std::size_t count = 1; count <= 8; ++count) {
     spread_cluster cluster{1};
     cluster.resize(count, false);
     for (const auto& node : cluster.nodes)
-      EXPECT_NEAR(busy_beyond_the_mean(cluster, node), 0, 2) << count;
+      EXPECT_NEAR(static_cast<double>(
+                      std::ranges::count_if(node, spread_cluster::busy)),
+                  40 / static_cast<double>(count), 2);
   }
 }
 
-// Joins and leaves cut the ranges into pieces. What chance then leaves uneven
-// is for `load_balancer`.
-TEST(LeaseSpread, IsNoWorseThanChanceAfterAnyJoinsAndLeaves) {
-  double squares = 0;
-  double by_chance = 0;
+TEST(LeaseSpread, EveryNodeHasWorkAfterAnyJoinsAndLeaves) {
   for (unsigned seed = 1; seed <= 50; ++seed) {
     spread_cluster cluster{seed};
     for (int step = 0; step < 20; ++step) {
@@ -118,12 +101,15 @@ TEST(LeaseSpread, IsNoWorseThanChanceAfterAnyJoinsAndLeaves) {
       const std::size_t count = 1 + cluster.random() % 8;
       cluster.resize(count, cluster.random() % 2 == 0);
       ASSERT_TRUE(cluster.free.empty()) << "one heartbeat each takes them all";
-      for (const auto& node : cluster.nodes)
-        squares += std::pow(busy_beyond_the_mean(cluster, node), 2);
-      by_chance += 40 * (1 - 1 / static_cast<double>(count));
+      for (const auto& node : cluster.nodes) {
+        const auto endpoints =
+            std::count_if(node.begin(), node.end(), spread_cluster::busy);
+        ASSERT_GT(endpoints, 0);
+        ASSERT_NEAR(static_cast<double>(endpoints),
+                    40 / static_cast<double>(count), 4);
+      }
     }
   }
-  EXPECT_LT(squares, by_chance);
 }
 
 TEST(LeaseSpread, SharesEverySecondThirdOrFourthEndpoint) {
@@ -142,20 +128,73 @@ TEST(LeaseSpread, SharesEverySecondThirdOrFourthEndpoint) {
   }
 }
 
-TEST(LeaseSpread, UsesEveryWorkerOfEveryNode) {
-  for (std::size_t nodes = 1; nodes <= 8; ++nodes) {
-    spread_cluster cluster{1};
-    cluster.resize(nodes, false);
-    for (const auto& node : cluster.nodes)
-      for (std::size_t workers = 1; workers <= 8; ++workers) {
-        std::vector<int> counts(workers);
-        for (const int partition : node)
-          ++counts.at(worker_for_partition(
-              static_cast<std::uint16_t>(partition), workers));
-        for (const int count : counts)
-          EXPECT_NEAR(count, 256.0 / static_cast<double>(nodes * workers), 3);
-      }
+TEST(LeaseSpread, NodesThatAcquireAtOnceEachGetASpreadPart) {
+  std::vector<std::uint16_t> all(256);
+  std::iota(all.begin(), all.end(), 0);
+  for (int nodes = 2; nodes <= 8; ++nodes) {
+    const int each = 256 / nodes;
+    const auto ordered = spread_order(all, each);
+    ASSERT_TRUE(std::ranges::is_permutation(ordered, all));
+    for (int node = 0; node < nodes; ++node) {
+      const auto first = ordered.begin() + node * each;
+      EXPECT_NEAR(static_cast<double>(
+                      std::count_if(first, first + each, spread_cluster::busy)),
+                  40.0 / nodes, 2);
+    }
   }
+}
+
+/// Assigns the partitions in turn, and counts those that are in `counted`.
+std::vector<int> count_by_worker(const std::set<int>& partitions,
+                                 std::size_t workers,
+                                 const std::set<int>& counted) {
+  std::vector<int> all(workers);
+  std::vector<int> out(workers);
+  for (const int partition : partitions) {
+    const auto worker =
+        worker_for_partition(static_cast<std::uint16_t>(partition), all);
+    ++all.at(worker);
+    out.at(worker) += counted.contains(partition) ? 1 : 0;
+  }
+  return out;
+}
+
+std::set<int> every_nth_partition(int step) {
+  std::set<int> out;
+  for (int partition = 0; partition < 256; partition += step)
+    out.insert(partition);
+  return out;
+}
+
+TEST(LeaseSpread, UsesEveryWorkerOfEveryNode) {
+  for (int nodes = 1; nodes <= 8; ++nodes) {
+    spread_cluster cluster{1};
+    cluster.resize(static_cast<std::size_t>(nodes), false);
+    auto holdings = cluster.nodes;
+    holdings.push_back(every_nth_partition(nodes));
+    for (const auto& node : holdings)
+      for (std::size_t workers = 1; workers <= 8; ++workers)
+        for (const int count : count_by_worker(node, workers, node))
+          EXPECT_NEAR(count, 256.0 / nodes / static_cast<double>(workers), 3);
+  }
+}
+
+TEST(LeaseSpread, UsesEveryWorkerForAPartOfItsPartitions) {
+  spread_cluster cluster{1};
+  cluster.resize(1, false);
+  const auto all = cluster.nodes[0];
+  std::vector parts{every_nth_partition(2), every_nth_partition(3),
+                    every_nth_partition(4)};
+  for (std::size_t nodes = 2; nodes <= 4; ++nodes) { // what it keeps
+    cluster.resize(nodes, false);
+    parts.insert(parts.end(), cluster.nodes.begin(), cluster.nodes.end());
+  }
+  for (const auto& part : parts)
+    for (std::size_t workers = 1; workers <= 8; ++workers)
+      for (const int count : count_by_worker(all, workers, part)) {
+        EXPECT_GT(count, 0);
+        EXPECT_LT(count * workers, 2 * part.size());
+      }
 }
 
 } // namespace

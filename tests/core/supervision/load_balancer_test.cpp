@@ -20,9 +20,13 @@ public:
         averages_(rates_.size(), {0, {}}),
         balancers_(nodes),
         random_{seed} {
-    for (std::uint16_t i = 0; i < partitions(); ++i)
-      owners_.push_back(static_cast<std::size_t>(spread_order(i)) * nodes
-                        / 65'536);
+    std::vector<std::uint16_t> all(partitions());
+    std::iota(all.begin(), all.end(), 0);
+    const auto each = (all.size() + nodes - 1) / nodes;
+    owners_.resize(all.size());
+    std::size_t place = 0;
+    for (const auto partition : spread_order(all, static_cast<int>(each)))
+      owners_[partition] = place++ / each;
   }
 
   /// Returns the number of moves.

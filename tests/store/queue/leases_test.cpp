@@ -72,13 +72,14 @@ TEST_F(Leases, ReportsTheLeaseCountsOfOtherLiveNodes) {
 }
 
 TEST_F(Leases, AcquiresPartitionsInTheirSpreadOrder) {
-  std::map<int, int> free;
+  std::set<std::uint16_t> free;
   for (std::uint16_t partition = 0; partition < 256; ++partition)
-    free.emplace(spread_order(partition), partition);
+    free.insert(partition);
   for (const int count : {64, 85, 1, 7, 200}) {
     std::set<int> expected;
-    while (std::ssize(expected) < count && !free.empty())
-      expected.insert(free.extract(free.begin()).mapped());
+    for (const auto partition : spread_order({free.begin(), free.end()}, count))
+      if (std::ssize(expected) < count)
+        expected.insert(free.extract(partition).value());
     std::set<int> taken;
     for (const auto& got : one.acquire(count))
       taken.insert(got.partition);
