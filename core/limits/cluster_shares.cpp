@@ -11,7 +11,12 @@ namespace postrider {
 namespace {
 
 constexpr std::chrono::milliseconds shortest_measurement{200};
-constexpr double usage_fades_in = 2; // seconds
+constexpr double usage_fades_in = 2;   // seconds
+constexpr double backlog_fades_in = 5; // seconds
+/// The part of a tenant's slots that may be idle while a node has a backlog.
+constexpr double idle_allowed = 0.12;
+/// The seconds for which a slot is idle on its way to a node and back.
+constexpr double idle_per_loan = 0.4;
 
 /// One limit of one tenant.
 struct contested_limit {
@@ -34,9 +39,10 @@ struct contested_limit {
     return false;
   }
 
-  bool has_short_node_besides(std::size_t rank) const {
+  bool has_short_node_besides(std::size_t rank, int holding_at_least) const {
     for (std::size_t i = 0; i < claims.size(); ++i)
-      if (i != rank && claims[i].wanted > claims[i].held)
+      if (i != rank && claims[i].wanted > claims[i].held
+          && claims[i].held >= holding_at_least)
         return true;
     return false;
   }
@@ -99,13 +105,14 @@ void cluster_shares::measure(entry& of, const tenant_limits::usage& used,
       of.allowed * kept + seconds * limits.rate * of.share.rate / whole_rate;
   of.seconds = of.seconds * kept + seconds;
 
-  of.more_slots = used.lacks_slots
-                      ? std::clamp(2 * of.more_slots, 1, limits.max_in_flight)
-                      : 0;
+  // One more than there are tells the others that it is short even with all.
+  const int most = limits.max_in_flight + 1;
+  of.more_slots = used.lacks_slots ? std::clamp(2 * of.more_slots, 1, most) : 0;
   const auto slots = used.lacks_slots
                          ? of.share.slots + of.more_slots
                          : static_cast<int>(std::ceil(of.peak - 0.2));
-  of.claim.slots.wanted = std::min(slots, limits.max_in_flight);
+  of.claim.slots.wanted = std::min(slots, most);
+  ration_idle_slots(of, used.occupied, seconds);
   double rate = 0;
   // Attempts that merely arrive together also find the small bucket empty.
   if (used.lacks_rate && of.started + 1 >= 0.85 * of.allowed)
@@ -113,6 +120,29 @@ void cluster_shares::measure(entry& of, const tenant_limits::usage& used,
   else if (limits.rate > 0 && of.seconds > 0)
     rate = 1.25 * whole_rate * of.started / of.seconds / limits.rate;
   of.claim.rate.wanted = static_cast<int>(std::min<double>(rate, whole_rate));
+}
+
+/// Light traffic leaves its slots mostly idle. While another node has a
+/// backlog, one that has used up its part of `idle_allowed` gives them back and
+/// lets its work gather.
+void cluster_shares::ration_idle_slots(entry& of, int occupied,
+                                       double seconds) const {
+  const double allowed = idle_allowed
+                         * limits_->limits_of(of.claim.tenant).max_in_flight
+                         / std::max(1, division_.nodes - 1);
+  int& wanted = of.claim.slots.wanted;
+  of.idle_debt -= allowed * seconds;
+  of.others_full = std::lerp(of.other_is_full ? 1.0 : 0.0, of.others_full,
+                             std::exp(-seconds / backlog_fades_in));
+  if (of.other_is_short && of.others_full > 0.5) {
+    of.idle_debt += std::max(0, of.share.slots - occupied) * seconds;
+    if (of.idle_debt > 0) {
+      wanted = std::min(wanted, occupied + static_cast<int>(allowed));
+      of.more_slots = 0;
+    }
+    of.idle_debt += std::max(0, of.share.slots - wanted) * idle_per_loan;
+  }
+  of.idle_debt = std::clamp(of.idle_debt, 0.0, 1 + 2 * allowed);
 }
 
 tenant_claims cluster_shares::claims(time_point now) {
@@ -172,8 +202,9 @@ void cluster_shares::divide(const std::vector<tenant_claims>& others, int rank,
     has_news_ |=
         slots.adjust(own, of.share.slots, of.planned.slots, first, turn);
     has_news_ |= rate.adjust(own, of.share.rate, of.planned.rate, first, turn);
-    of.other_is_short = slots.has_short_node_besides(own);
-    if (slots.is_even(own, of.share.slots)
+    of.other_is_short = slots.has_short_node_besides(own, 0);
+    of.other_is_full = slots.has_short_node_besides(own, 1);
+    if (of.idle_debt == 0 && slots.is_even(own, of.share.slots)
         && rate.is_even(own, of.share.rate)) {
       at = entries_.erase(at);
     } else {

@@ -50,15 +50,19 @@ private:
     tenant_limits::share planned; ///< at least `share`
     int more_slots = 0;           ///< asked for; doubles while it stays short
     bool other_is_short = false;  ///< of slots
+    bool other_is_full = false;   ///< short, although it holds some
+    double idle_debt = 0;         ///< in slot-seconds; see `ration_idle_slots`
     // These fade with time.
-    double peak = 0;    ///< attempts in flight
-    double started = 0; ///< attempts
-    double allowed = 0; ///< attempts that its share of the rate allowed
-    double seconds = 0; ///< the time that the last two cover
+    double peak = 0;        ///< attempts in flight
+    double others_full = 0; ///< the part of the time with `other_is_full`
+    double started = 0;     ///< attempts
+    double allowed = 0;     ///< attempts that its share of the rate allowed
+    double seconds = 0;     ///< the time that the last two cover
   };
 
   entry& entry_of(const std::string& tenant);
   void measure(entry& of, const tenant_limits::usage& used, double seconds);
+  void ration_idle_slots(entry& of, int occupied, double seconds) const;
 
   std::shared_ptr<tenant_limits> limits_;
   std::map<std::string, entry> entries_;

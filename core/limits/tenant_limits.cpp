@@ -70,6 +70,7 @@ tenant_limits::take_usage() {
         continue;
       auto used = std::exchange(*of.used, {.peak = of.in_flight});
       used.lacks_slots = used.lacks_slots || !of.line.empty();
+      used.occupied = of.in_flight + static_cast<int>(of.promises.size());
       out.emplace(tenant, used);
     }
   }

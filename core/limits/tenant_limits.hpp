@@ -76,6 +76,7 @@ public:
     int started = 0;
     bool lacks_slots = false;
     bool lacks_rate = false;
+    int occupied = 0; ///< slots, at the end: in flight or about to be
   };
 
   /// Who asks. By `who` he is known again and has one place in a tenant's

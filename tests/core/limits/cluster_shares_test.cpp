@@ -68,6 +68,8 @@ public:
   }
 
   std::size_t peak = 0;
+  /// For which a node had work and nothing in flight.
+  milliseconds longest_wait{0};
 
 private:
   struct node {
@@ -79,6 +81,7 @@ private:
     std::int64_t waiting = 0;
     std::deque<milliseconds> ends;
     int started = 0;
+    milliseconds waited{0};
   };
 
   tenant_limits::time_point now() const {
@@ -99,6 +102,8 @@ private:
       ++one.started;
       one.ends.push_back(clock_ + latency_);
     }
+    one.waited = one.waiting > 0 && one.ends.empty() ? one.waited + 5ms : 0ms;
+    longest_wait = std::max(longest_wait, one.waited);
   }
 
   void heartbeat(std::size_t rank) {
@@ -149,14 +154,45 @@ TEST(ClusterShares, ConcurrencyHoldsHoweverTheDemandIsSpread) {
     const int slots = std::array{1, 4, 30, 200}.at(seed % 4);
     const double capacity = 10.0 * slots;
     limited_cluster cluster{nodes, {slots, 0}, 100ms, seed};
-    // A slot is idle while it moves to a node with light traffic, and back.
-    for (const auto& [light, least] :
-         {std::pair{0.0, 0.8}, {capacity / 20, 0.6}}) {
+    for (const double light :
+         {0.0, capacity / 100, capacity / 20, capacity / 8}) {
       cluster.offer(mixed_demand(nodes, light, random));
       cluster.run(10s);
-      EXPECT_GE(cluster.run(20s), least * capacity) << "seed " << seed;
+      EXPECT_GE(cluster.run(20s), 0.8 * capacity) << "seed " << seed;
     }
     EXPECT_LE(cluster.peak, static_cast<std::size_t>(slots)) << "seed " << seed;
+  }
+}
+
+// A slot is idle while it moves to a node with light traffic, and back.
+TEST(ClusterShares, LightTrafficEverywhereLeavesABacklogItsConcurrency) {
+  for (const std::size_t nodes : {2U, 3U, 5U, 8U})
+    for (const int slots : {1, 2, 4, 10, 30})
+      for (const auto latency : {20ms, 100ms, 1'000ms})
+        for (const double part : {0.01, 0.05}) {
+          SCOPED_TRACE(::testing::Message{} << nodes << " nodes, " << slots
+                                            << " slots, " << latency.count()
+                                            << " ms, " << part);
+          const double capacity = slots * static_cast<double>(1s / latency);
+          limited_cluster cluster{nodes, {slots, 0}, latency, 1};
+          std::vector demand(nodes, part * capacity);
+          demand.back() = limited_cluster::unbounded;
+          cluster.offer(demand);
+          cluster.run(10s);
+          EXPECT_GE(cluster.run(60s), 0.8 * capacity);
+          EXPECT_LE(cluster.peak, static_cast<std::size_t>(slots));
+          EXPECT_LE(cluster.longest_wait,
+                    4s + 9000ms * static_cast<int>(nodes - 1) / slots);
+        }
+}
+
+TEST(ClusterShares, LightTrafficAloneIsNotHeldBack) {
+  for (int slots = 1; slots <= 4; ++slots) {
+    const auto nodes = static_cast<std::size_t>(2 * slots);
+    limited_cluster cluster{nodes, {slots, 0}, 20ms, 1};
+    cluster.offer(std::vector(nodes, 0.5));
+    cluster.run(120s);
+    EXPECT_LT(cluster.longest_wait, 3s) << slots << " slots";
   }
 }
 
