@@ -46,10 +46,19 @@ std::string read_url(const std::string& file) {
 
 } // namespace
 
+std::string bench_stage::crowd_tenant(std::size_t number) {
+  return fmt::format("bench-crowd-{}", number);
+}
+
 const std::vector<std::string>& bench_stage::tenants() {
-  static const std::vector<std::string> all{
-      tenant,    "bench-1", "bench-2", "bench-3", "bench-4",
-      "bench-5", "bench-6", "bench-7", "bench-8", "bench-9"};
+  static const auto all = [] {
+    std::vector<std::string> names{tenant};
+    for (int number = 1; number <= 9; ++number)
+      names.push_back(fmt::format("bench-{}", number));
+    for (std::size_t number = 0; number < crowd_size; ++number)
+      names.push_back(crowd_tenant(number));
+    return names;
+  }();
   return all;
 }
 
@@ -192,7 +201,7 @@ load_targets bench_stage::targets(std::size_t first, std::size_t count) const {
 
 void bench_stage::remove_endpoints() {
   store::catalog catalog{url_};
-  for (const auto& one : tenants()) {
+  for (const auto& one : database_->with_endpoints(tenants())) {
     store::page where;
     do {
       const auto found = store::list_endpoints(catalog, one, where);

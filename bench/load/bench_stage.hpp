@@ -55,7 +55,7 @@ struct stage_options {
   std::uint64_t verify_every = 16;
   arrival_fault fault = arrival_fault::none;
   std::uint64_t seed = 1;
-  bool fan_out = false; ///< each event goes to every endpoint
+  bool fan_out = false;    ///< each event goes to every endpoint
   std::size_t streams = 0; ///< as in `bench_receiver_options`
   std::string wal_level;   ///< of a private database; empty: its default
   std::string node_binary; ///< empty: this program
@@ -78,7 +78,11 @@ struct refused_database : std::runtime_error {
 class bench_stage {
 public:
   static constexpr const char* tenant = "bench";
-  /// The ones that a benchmark may use: `bench`, `bench-1` to `bench-9`.
+  static constexpr std::size_t crowd_size = 1'000;
+  /// For benchmarks with many tenants; `number` is below `crowd_size`.
+  static std::string crowd_tenant(std::size_t number);
+  /// The ones that a benchmark may use: `bench`, `bench-1` to `bench-9`, and
+  /// the crowd.
   static const std::vector<std::string>& tenants();
 
   /// Throws what went wrong, `interrupted` too.

@@ -181,6 +181,9 @@ void add_several_nodes(CLI::App& bench, action& chosen) {
   add_count(
       *command, "--slots", own.slots, 10'000,
       "Measure scaling instead, with so many requests in flight per node");
+  add_count(
+      *command, "--tenants", own.tenants, bench_stage::crowd_size,
+      "With --slots: tenants of the Zipf traffic, with one endpoint each");
   add_rate(*command, "--rate", own.rate,
            "With --slots: events per second of the Zipf traffic");
   add_duration_option(

@@ -95,6 +95,18 @@ std::vector<std::int64_t> workbench::endpoints(names tenants) {
   });
 }
 
+std::vector<std::string> workbench::with_endpoints(names tenants) {
+  return impl_->link().run([&](transaction& work) {
+    std::vector<std::string> found;
+    for (const auto& row : work.exec_params(
+             "select distinct tenant from postrider.endpoint "
+             "where deleted_at is null and tenant = any ($1::text[])",
+             text_array(tenants)))
+      found.emplace_back(row[0].c_str());
+    return found;
+  });
+}
+
 std::int64_t workbench::open(endpoint_ids endpoints) {
   return impl_->ask<std::int64_t>("select count(*) from postrider.delivery "
                                   "where endpoint = any ($1::bigint[])",

@@ -30,6 +30,8 @@ public:
   /// The tenants' live endpoints as rows name them, in the order in which they
   /// were made.
   std::vector<std::int64_t> endpoints(names tenants);
+  /// Those of `tenants` that have an endpoint.
+  std::vector<std::string> with_endpoints(names tenants);
   /// Deliveries that are open for them.
   std::int64_t open(endpoint_ids endpoints);
   /// Whether any is; cheaper.

@@ -137,9 +137,10 @@ TEST(BenchNodes, DeliversTheSameWithOneNodeAndWithThree) {
 }
 
 TEST(BenchNodes, GivesEachNodeTheSameSlots) {
-  const auto run = bench_on_given({"nodes", "--slots", "2", "--nodes", "2",
-                                   "--endpoints", "16", "--rate", "50",
-                                   "--warm-up", "1s", "--duration", "1s"});
+  const auto run =
+      bench_on_given({"nodes", "--slots", "2", "--nodes", "2", "--endpoints",
+                      "16", "--tenants", "20", "--rate", "50", "--warm-up",
+                      "5s", "--duration", "1s"});
   // Its verdicts depend on the speed of the machine.
   ASSERT_TRUE(run.status == 0 || run.status == 8) << run.output;
   EXPECT_EQ(run.report.at("faults").size(), 0u) << run.output;
@@ -149,6 +150,7 @@ TEST(BenchNodes, GivesEachNodeTheSameSlots) {
   EXPECT_LE(phases[0].at("count"), 20);
   EXPECT_GT(phases[1].at("count"), 20);
   EXPECT_GE(phases[2].at("facts").at("busiest_percent_of_mean"), 100);
+  EXPECT_GE(phases[2].at("facts").at("busiest_reported_percent_of_mean"), 100);
 }
 
 TEST(BenchNodes, FailsWhenSomethingCameTwiceBetweenThem) {

@@ -28,9 +28,13 @@ bench_phase part(bench_stage& stage, std::size_t nodes, std::uint64_t first,
 
 void set_up(const nodes_options& options, stage_options& stage) {
   stage.groups = {{.count = options.endpoints}};
-  if (options.slots > 0)
-    stage.settings.push_back(
-        fmt::format("limits.tenant_max_in_flight={}", options.slots));
+  if (options.slots == 0)
+    return;
+  // The backlog is one tenant's, so that its limit is that of a whole node.
+  stage.settings.push_back(
+      fmt::format("limits.tenant_max_in_flight={}", options.slots));
+  for (std::size_t number = 0; number < options.tenants; ++number)
+    stage.groups.push_back({.tenant = bench_stage::crowd_tenant(number)});
 }
 
 bench_report bench_nodes(bench_stage& stage, const nodes_options& options) {

@@ -2,6 +2,7 @@
 #include "bench/load/producer/steady_load.hpp"
 #include "bench/load/scenarios/backlog.hpp"
 #include "bench/load/scenarios/scenarios.hpp"
+#include "store/catalog/nodes.hpp"
 
 #include <fmt/format.h>
 
@@ -12,6 +13,7 @@
 #include <numeric>
 #include <optional>
 #include <random>
+#include <span>
 
 namespace postrider::app {
 
@@ -29,6 +31,7 @@ public:
       : stage_{stage}, options_{options}, report_{stage.start_report("nodes")} {
     report_.settings.emplace_back("nodes", std::to_string(options.nodes));
     report_.settings.emplace_back("slots", std::to_string(options.slots));
+    report_.settings.emplace_back("tenants", std::to_string(options.tenants));
     draw_zipf_traffic();
   }
 
@@ -55,9 +58,9 @@ public:
   }
 
 private:
-  /// The endpoint of rank k gets 1/k of the first one's events.
+  /// The tenant of rank k gets 1/k of the first one's events.
   void draw_zipf_traffic() {
-    const auto targets = stage_.targets();
+    const auto targets = stage_.targets(options_.endpoints);
     std::vector<std::size_t> ranks(targets.size());
     std::iota(ranks.begin(), ranks.end(), 1);
     std::mt19937_64 random{stage_.options().seed};
@@ -77,7 +80,8 @@ private:
     const auto events = 2 * (rounds + 1) * options_.slots * nodes;
     stage_.start_at_work(nodes);
     stage_.receiver().hold();
-    write_backlog(stage_, stage_.targets(), numbered_, events);
+    write_backlog(stage_, stage_.targets(0, options_.endpoints), numbered_,
+                  events);
     numbered_ += events;
     accepted_ += events;
     stage_.pause(500ms);
@@ -131,6 +135,7 @@ private:
     const auto at_end = stage_.database().moves_of_partitions();
     const auto moves = at_end - when_warm.value_or(at_start);
     const auto [node_share, partition_share] = busiest_shares();
+    const auto reported_share = busiest_reported_share();
     accepted_ += load.tally().counts().accepted;
     stage_.wait_until_delivered(accepted_, phase.name);
     stage_.stop_node();
@@ -141,12 +146,14 @@ private:
     };
     note("busiest_percent_of_mean_at_start", unbalanced);
     note("busiest_percent_of_mean", node_share);
+    note("busiest_reported_percent_of_mean", reported_share);
     note("heaviest_partition_percent_of_mean", partition_share);
     phase.facts.emplace_back("moves_to_balance", at_end - at_start - moves);
     const double most = std::max(most_imbalance, partition_share * count);
+    const double busiest = std::max(node_share, reported_share) * count;
     report_.verdicts.push_back(
         {fmt::format("busiest node within {:.2f} times the mean", most),
-         phase.name, node_share * count, node_share * count <= most});
+         phase.name, busiest, busiest <= most});
     report_.verdicts.push_back({"no partition moves once balanced", phase.name,
                                 static_cast<double>(moves), moves == 0});
     report_.phases.push_back(std::move(phase));
@@ -160,8 +167,8 @@ private:
     std::size_t node = 0;
     std::size_t partition = 0;
     auto weight = weights_.begin();
-    for (const auto& one :
-         stage_.database().placements(stage_.endpoint_ids())) {
+    for (const auto& one : stage_.database().placements(
+             std::span{stage_.endpoint_ids()}.subspan(options_.endpoints))) {
       node = std::max(node, nodes[one.owner] += *weight);
       partition = std::max(partition, partitions[one.partition] += *weight);
       ++weight;
@@ -171,10 +178,22 @@ private:
             static_cast<double>(partition) / all};
   }
 
+  /// The busiest node's part of the loads that the nodes report.
+  double busiest_reported_share() const {
+    store::catalog catalog{stage_.database_url()};
+    double busiest = 0;
+    double all = 0;
+    for (const auto& node : store::list_nodes(catalog)) {
+      busiest = std::max(busiest, node.load);
+      all += node.load;
+    }
+    return all > 0 ? busiest / all : 0;
+  }
+
   bench_stage& stage_;
   const nodes_options& options_;
   bench_report report_;
-  std::vector<std::size_t> weights_; ///< by endpoint
+  std::vector<std::size_t> weights_; ///< by tenant
   load_targets zipf_targets_;        ///< each as often as its weight
   std::list<steady_load> loads_;
   std::uint64_t numbered_ = 0; ///< events

@@ -193,7 +193,8 @@ struct nodes_options {
   double tolerance = 10; ///< percent of CPU for one
   /// Requests in flight on each node; 0: compare CPU instead of scaling.
   std::size_t slots = 0;
-  double rate = 1'000;                       ///< of the Zipf traffic
+  std::size_t tenants = bench_stage::crowd_size; ///< of the Zipf traffic
+  double rate = 1'000;                           ///< of the Zipf traffic
   std::chrono::milliseconds warm_up{45'000}; ///< for the nodes to balance it
   std::chrono::milliseconds duration{15'000};
 };
