@@ -188,7 +188,7 @@ TEST(ClusterShares, LightTrafficEverywhereLeavesABacklogItsConcurrency) {
 
 TEST(ClusterShares, LightTrafficAloneIsNotHeldBack) {
   for (int slots = 1; slots <= 4; ++slots) {
-    const auto nodes = static_cast<std::size_t>(2 * slots);
+    const auto nodes = 2 * static_cast<std::size_t>(slots);
     limited_cluster cluster{nodes, {slots, 0}, 20ms, 1};
     cluster.offer(std::vector(nodes, 0.5));
     cluster.run(120s);
