@@ -161,6 +161,8 @@ struct permit {
   bottleneck limited_by = bottleneck::none;
   /// The tokens were not available when they were requested.
   bool delayed = false;
+  /// The latest `health_report::failures` that it takes into account.
+  std::uint64_t failures = 0;
 
   friend bool operator==(const permit&, const permit&) = default;
 };

@@ -101,6 +101,7 @@ permit breaker_state::word() const {
   permit out;
   if (looking_up)
     return out;
+  out.failures = failures;
   out.metered = pace.limited();
   const auto limits = rules->limits();
   out.listen = limits.report_successes || pace.ramping();
@@ -251,6 +252,7 @@ void breaker_state::report(const health_report& what) {
   if (what.pause.count() > 0)
     pause(what.pause);
   const auto permits = spoken;
+  failures = std::max(failures, what.failures);
   turn_to(rules->record(what, to->max_in_flight, not_before, now()),
           sign.asked);
   // A probe that says nothing about the endpoint is followed by another.

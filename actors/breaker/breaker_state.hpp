@@ -91,6 +91,7 @@ struct breaker_state {
   /// next delivery is kept to be it.
   bool letting_in = false;
   std::optional<time_point> not_before;
+  std::uint64_t failures = 0; ///< for `permit::failures`
 
   permit told;
   std::uint64_t spoken = 0; ///< words so far

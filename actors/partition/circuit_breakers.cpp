@@ -29,6 +29,7 @@ void circuit_breakers::spawn(endpoint_gate& of, bool successor) {
   const auto& options = context_.options;
   of.word = {};
   of.trying = 0;
+  of.failures = 0;
   of.asked = of.unconfirmed = false;
   of.breaker = spawn_breaker(
       context_.self->system(),
@@ -105,7 +106,8 @@ void circuit_breakers::update(endpoint_gate& of, const endpoint_ptr& to) {
     return;
   // The old permit must not apply again if the next one is lost.
   of.word.what = permit::mode::wait;
-  context_.self->send(of.breaker, atom::report_v, health_report{});
+  context_.self->send(of.breaker, atom::report_v,
+                      health_report{.sign = {}, .failures = of.failures});
 }
 
 /// A permit does not say which revision it is for, and an earlier one may be on
@@ -130,7 +132,8 @@ void circuit_breakers::ask_again(endpoint_gate& of) {
   else
     context_.self->send(of.breaker, atom::changed_v, of.to);
   // An empty report gets a permit in response.
-  context_.self->send(of.breaker, atom::report_v, health_report{});
+  context_.self->send(of.breaker, atom::report_v,
+                      health_report{.sign = {}, .failures = of.failures});
 }
 
 void circuit_breakers::ask_for_tokens() {
@@ -179,6 +182,7 @@ void circuit_breakers::report(endpoint_gate& of, const open_attempt& leader,
                      || of.splitter.current(leader.batch.part) != 0
                      || is_broker_outage(to, context_.options.health,
                                          plan.effect, result.error);
+  of.failures += succeeded ? 0 : 1;
   context_.self->send(
       of.breaker, atom::report_v,
       health_report{.sign = {.effect = plan.effect,
@@ -196,12 +200,12 @@ void circuit_breakers::report(endpoint_gate& of, const open_attempt& leader,
                     .recent_rate = of.recent.per_second(),
                     .last_success = of.recent.last(),
                     .blocks_for =
-                        blocking_time(to, row, plan, context_.timeout_of(to))});
+                        blocking_time(to, row, plan, context_.timeout_of(to)),
+                    .failures = of.failures});
   if (succeeded)
     return;
-  // Until the next permit, nothing starts and every success is reported.
-  queues_.allow(row.endpoint, 0);
-  of.word.listen = true;
+  gates_.set_lane(of);
+  of.word.listen = true; // until the next permit
 }
 
 void circuit_breakers::cancel_probe(const delivery& row) {

@@ -62,7 +62,8 @@ void endpoint_gates::set_lane(const endpoint_gate& of, int tokens) {
     allowed = word.metered ? tokens : lines::unlimited;
   if (word.circuit_open && allowed != 0)
     allowed = 1;
-  waiting_.allow(endpoint, of.unconfirmed ? 0 : allowed);
+  const bool is_outdated = of.unconfirmed || word.failures < of.failures;
+  waiting_.allow(endpoint, is_outdated ? 0 : allowed);
   waiting_.prefer(endpoint, !word.circuit_open ? lines::pick::by_id
                             : word.unattempted
                                 ? lines::pick::unattempted_only

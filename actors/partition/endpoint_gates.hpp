@@ -35,6 +35,9 @@ struct endpoint_gate {
   permit word;
   /// The circuit breaker has yet to confirm an update that voids the permit.
   bool unconfirmed = false;
+  /// Reported to the circuit breaker. Until a permit takes all of them into
+  /// account, nothing starts: the last may have had a Retry-After.
+  std::uint64_t failures = 0;
   int at_gate = 0;    ///< gate changes that the reader has not confirmed
   id_list given_back; ///< returned to the reader with the next change
   /// Outcomes up to this position must be recorded before the gate opens.

@@ -3,6 +3,7 @@
 #include "core/health/health.hpp"
 
 #include <chrono>
+#include <cstdint>
 #include <optional>
 
 namespace postrider {
@@ -19,6 +20,8 @@ struct health_report {
   health::time_point last_success{};
   /// Its strict stream sends nothing else for so long.
   std::optional<std::chrono::milliseconds> blocks_for = {};
+  /// The sender's count of reported failures, this one included.
+  std::uint64_t failures = 0;
 };
 
 } // namespace postrider

@@ -166,6 +166,32 @@ TEST_F(PartitionUpdates, APermitFromBeforeAPauseStartsNothing) {
   EXPECT_EQ(sent(), (id_list{1}));
 }
 
+// -- a Retry-After that the circuit breaker has yet to hear of ----------------
+
+attempt_result retry_after_a_minute() {
+  auto out = answered(429);
+  out.headers.push_back({"retry-after", "60"});
+  return out;
+}
+
+TEST_F(PartitionUpdates, ARowThatArrivesRightAfterARetryAfterWaits) {
+  claim({sample_row(1)});
+  jobs_.at(0).reply_to->deliver(retry_after_a_minute());
+  claim({sample_row(2)});
+  EXPECT_EQ(sent(), (id_list{1}));
+}
+
+TEST_F(PartitionUpdates, APermitFromBeforeARetryAfterStartsNothing) {
+  edit([](endpoint& to) { to.rate = 10; });
+  claim({sample_row(1)});
+  pass(1s);
+  // The token for 2 is on its way when the response arrives.
+  caf::anon_send(partition_, atom::claimed_v,
+                 actors::work_list{work_of(sample_row(2, 1, 2))});
+  answer(0, retry_after_a_minute());
+  EXPECT_EQ(sent(), (id_list{1}));
+}
+
 // -- waiting deliveries that may not be sent any more ------------------------
 
 TEST_F(PartitionUpdates, ADeletionEndsWhatWaitsAtOnce) {
