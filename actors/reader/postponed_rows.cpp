@@ -44,6 +44,12 @@ void postponed_rows::give_back(std::int64_t id) {
     window_.give_back(node.mapped().row);
 }
 
+void postponed_rows::give_back_all(std::int64_t endpoint) {
+  for (auto next = rows_.begin(); next != rows_.end();)
+    if (const auto& [id, one] = *next++; one.row.endpoint == endpoint)
+      give_back(id);
+}
+
 void postponed_rows::note_numbering(const std::vector<endpoint_ptr>& loaded) {
   std::set<std::int64_t> starting;
   for (const auto& to : loaded)

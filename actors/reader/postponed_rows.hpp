@@ -38,6 +38,7 @@ public:
   void add(const delivery& row, time_point since, std::int64_t predecessor = 0);
   /// If it is here, it leaves the prefetch buffer, to be read again.
   void give_back(std::int64_t id);
+  void give_back_all(std::int64_t endpoint);
   /// Notes which of these endpoints begin to number their deliveries. Call it
   /// before the cache gets them.
   void note_numbering(const std::vector<endpoint_ptr>& loaded);

@@ -368,9 +368,14 @@ void reader_state::take_changes(const endpoint_changes& got) {
 /// Compares endpoints with their cached versions, before they replace those.
 void reader_state::note_changes(const std::vector<endpoint_ptr>& loaded) {
   postponed.note_numbering(loaded);
-  // Those that have joined an order group are in another partition now.
   for (const auto& to : loaded) {
     const auto was = cache.find(to->id);
+    // Turning numbers off may have numbered rows that were read before.
+    if (was && was->stream_sequence && !to->stream_sequence) {
+      postponed.give_back_all(to->id);
+      regated.insert(to->id);
+    }
+    // Those that have joined an order group are in another partition now.
     if (!was || to->group == 0 || was->partition == to->partition)
       continue;
     window.set_gate(was->partition, to->id, read_gate::hold, {});

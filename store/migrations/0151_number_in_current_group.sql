@@ -29,7 +29,7 @@ begin
     select w.endpoint
     from (select distinct * from unnest(endpoints, scopes)) as w(endpoint, scope)
     join endpoint as e on e.id = w.endpoint
-    where coalesce(e.group_id, e.id) <> w.scope);
+    where coalesce(e.group_id, e.id) <> w.scope or not e.stream_sequence);
   if regrouped <> '{}' then
     select array_agg(u.partition), array_agg(u.id), array_agg(u.scope),
            array_agg(u.stream), array_agg(u.endpoint)

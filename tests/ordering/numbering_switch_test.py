@@ -47,10 +47,9 @@ class TurnedOn(OrderingCase):
             (1, None), (1, "1"), (2, "2"), (3, "3"), (4, "4")])
 
 
-class Regrouped(OrderingCase):
-    def change_group(self, before, after):
-        path = self.endpoint(stream_sequence=True, timeout_seconds=1,
-                             order_group=before)
+class AfterALateCommit(OrderingCase):
+    def change(self, before, after):
+        path = self.endpoint(stream_sequence=True, timeout_seconds=1, **before)
         self.api.call("POST", f"{path}/pause", {})
         self.send(1, 2, 3)
         # As if event 1 had committed late, and had been numbered.
@@ -58,30 +57,51 @@ class Regrouped(OrderingCase):
             update postrider.delivery set sequence = 7, stream_order = %s
             where id = %s""", *sql(self.db, """
             select max(id) * 16384 + 1, min(id) from postrider.delivery""")[0])
-        self.api.call("PATCH", path, {"order_group": after})
+        self.api.call("PATCH", path, after)
+        self.send(4)
         self.api.call("POST", f"{path}/resume", {})
         self.wait_empty()
+        last = "3" if after.get("stream_sequence", True) else None
         self.assertEqual([(request.number, request.sequence)
                           for request in self.requests],
-                         [(1, "7"), (2, "1"), (3, "2")])
+                         [(1, "7"), (2, "1"), (3, "2"), (4, last)])
 
-    def test_nothing_is_numbered_under_a_former_group(self):
+    def test_it_keeps_its_place_when_it_joins_a_group(self):
+        self.change({}, {"order_group": "g"})
+
+    def test_it_keeps_its_place_when_it_leaves_a_group(self):
+        self.change({"order_group": "g"}, {"order_group": None})
+
+    def test_it_keeps_its_place_when_numbering_stops(self):
+        self.change({}, {"stream_sequence": False})
+
+    def test_it_keeps_its_place_in_a_strict_group_when_numbering_stops(self):
+        self.change({"ordering": "strict", "order_group": "g"},
+                    {"stream_sequence": False})
+
+    def test_it_keeps_its_place_when_both_change(self):
+        self.change({"order_group": "g"},
+                    {"order_group": None, "stream_sequence": False})
+
+
+class OutdatedNode(OrderingCase):
+    def numbered_after(self, change):
         path = self.endpoint(stream_sequence=True)
         self.api.call("POST", f"{path}/pause", {})
         self.send(1)
         [row] = sql(self.db, """
             select array[partition], array[id], array[endpoint], array[stream],
                    array[endpoint], id from postrider.delivery""")
-        self.api.call("PATCH", path, {"order_group": "g"})
-        self.assertEqual(sql(self.db, """
+        self.api.call("PATCH", path, change)
+        return sql(self.db, """
             select * from postrider.number_in_order(%s::int2[], %s::int8[],
-              %s::int8[], %s::int8[], %s::int8[], %s)""", *row), [])
+              %s::int8[], %s::int8[], %s::int8[], %s)""", *row)
 
-    def test_a_late_commit_keeps_its_place_when_it_joins(self):
-        self.change_group(None, "g")
+    def test_nothing_is_numbered_under_a_former_group(self):
+        self.assertEqual(self.numbered_after({"order_group": "g"}), [])
 
-    def test_a_late_commit_keeps_its_place_when_it_leaves(self):
-        self.change_group("g", None)
+    def test_nothing_is_numbered_once_numbering_has_stopped(self):
+        self.assertEqual(self.numbered_after({"stream_sequence": False}), [])
 
 
 if __name__ == "__main__":

@@ -97,17 +97,18 @@ where id = $1::int8)";
 // A delivery that was numbered after a late commit has a position beyond its
 // id. This gives the last such delivery of each of the endpoint's streams.
 constexpr const char* displaced_sql = R"(
-select e.group_id, array_agg(d.partition) as partitions, array_agg(d.id) as ids,
+select coalesce(e.group_id, e.id) as scope,
+       array_agg(d.partition) as partitions, array_agg(d.id) as ids,
        array_agg(d.stream) as streams, array_agg(d.stream_order) as positions
 from (select distinct on (stream) partition, id, stream, stream_order
       from postrider.delivery
       where endpoint = $1::int8 and stream_order is not null
       order by stream, stream_order desc offset 0) d
 join postrider.endpoint e on e.id = $1::int8
-group by e.group_id)";
+group by 1)";
 
-// Since they have their numbers, this only creates the counters.
-constexpr const char* create_counters_sql = R"(
+// For deliveries that have their numbers, this only creates the counters.
+constexpr const char* number_sql = R"(
 select from postrider.number_deliveries(
   $1::int2[], $2::int8[], array_fill($3::int8, array[cardinality($2::int8[])]),
   $4::int8[]))";
@@ -118,14 +119,35 @@ set stream_order = greatest(c.stream_order, d.stream_order)
 from unnest($2::int8[], $3::int8[]) as d(stream, stream_order)
 where c.scope = $1::int8 and c.stream = d.stream)";
 
-/// In its new scope, the endpoint's other deliveries have to follow those.
-void carry_stream_positions(transaction& work, std::int64_t endpoint) {
+// Those without a number whose position precedes a displaced delivery's.
+constexpr const char* passed_sql = R"(
+select array_agg(d.partition) as partitions, array_agg(d.id) as ids,
+       array_agg(d.stream) as streams
+from postrider.delivery d
+join unnest($2::int8[], $3::int8[]) as last(stream, stream_order)
+  on d.stream = last.stream
+ and postrider.stream_position(null, d.id) < last.stream_order
+where d.endpoint = $1::int8 and d.sequence is null
+having count(*) > 0)";
+
+/// The endpoint's other deliveries have to follow the displaced ones. If nodes
+/// will not number them any more, that is done here.
+void carry_stream_positions(transaction& work, std::int64_t endpoint,
+                            bool stops_numbering) {
   for (const auto& row : work.exec_params(displaced_sql, endpoint)) {
-    const auto text = [&](const char* column) { return row[column].c_str(); };
-    work.exec_params(create_counters_sql, text("partitions"), text("ids"),
-                     text("group_id"), text("streams"));
-    work.exec_params0(raise_counters_sql, text("group_id"), text("streams"),
-                      text("positions"));
+    const char* scope = row["scope"].c_str();
+    const char* streams = row["streams"].c_str();
+    const char* positions = row["positions"].c_str();
+    const auto number = [&](const pqxx::row& these) {
+      work.exec_params(number_sql, these["partitions"].c_str(),
+                       these["ids"].c_str(), scope, these["streams"].c_str());
+    };
+    number(row);
+    work.exec_params0(raise_counters_sql, scope, streams, positions);
+    if (stops_numbering)
+      for (const auto& passed :
+           work.exec_params(passed_sql, endpoint, streams, positions))
+        number(passed);
   }
 }
 
@@ -239,7 +261,9 @@ void require_capable_nodes(transaction& work, const endpoint_fields& fields) {
 
 void change_ordering(transaction& work, std::int64_t endpoint,
                      const endpoint_fields& fields) {
-  if (!fields.ordering && !fields.gap_timeout && !fields.order_group)
+  const bool turns_numbers_off = !fields.stream_sequence.value_or(true);
+  if (!fields.ordering && !fields.gap_timeout && !fields.order_group
+      && !turns_numbers_off)
     return;
   const auto was = work.exec_params1(
       "select ordering, gap_timeout_ms, coalesce(order_group, ''), "
@@ -252,19 +276,17 @@ void change_ordering(transaction& work, std::int64_t endpoint,
           || (fields.gap_timeout
               && fields.gap_timeout->count() != was[1].as<std::int64_t>())))
     work.exec_params("select postrider.wake_streams($1::int8)", endpoint);
-  if (!regrouped)
-    return;
-  const bool is_numbered = was[3].as<bool>();
-  if (is_numbered) // stops `number_in_order` until the commit
+  const bool carries = was[3].as<bool>() && (regrouped || turns_numbers_off);
+  if (carries) // stops `number_in_order` until the commit
     work.exec_params("select pg_advisory_xact_lock(7305453, "
                      "postrider.ordering_lock_key($1::int8))",
                      endpoint);
-  if (fields.order_group->empty())
+  if (regrouped && fields.order_group->empty())
     work.exec_params0(leave_sql, endpoint);
-  else
+  else if (regrouped)
     join_order_group(work, endpoint, *fields.order_group);
-  if (is_numbered)
-    carry_stream_positions(work, endpoint);
+  if (carries)
+    carry_stream_positions(work, endpoint, turns_numbers_off);
 }
 
 } // namespace postrider::store

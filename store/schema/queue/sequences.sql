@@ -82,8 +82,9 @@ end $$;
 --
 -- The caller has seen every commit up to the id `committed`. A held delivery
 -- above it may have predecessors that the caller has yet to read. It is then left
--- out, with the rest of its stream. So is an endpoint whose order group is being
--- changed, or has been: that change carries over only the positions that it sees.
+-- out, with the rest of its stream. So is an endpoint that is changing its order
+-- group or turning numbers off, or has: that change carries over only the
+-- positions that it sees.
 create or replace function postrider.number_in_order(
   partitions smallint[], ids bigint[], scopes bigint[], streams bigint[],
   endpoints bigint[], committed bigint, most int default 2000)
@@ -115,7 +116,7 @@ begin
     select w.endpoint
     from (select distinct * from unnest(endpoints, scopes)) as w(endpoint, scope)
     join endpoint as e on e.id = w.endpoint
-    where coalesce(e.group_id, e.id) <> w.scope);
+    where coalesce(e.group_id, e.id) <> w.scope or not e.stream_sequence);
   if regrouped <> '{}' then
     select array_agg(u.partition), array_agg(u.id), array_agg(u.scope),
            array_agg(u.stream), array_agg(u.endpoint)

@@ -40,5 +40,13 @@ TEST_F(PostponedRows, WaitBrieflyForAPredecessorThatIsDue) {
   EXPECT_EQ(passable_after(1s), 1U);
 }
 
+TEST_F(PostponedRows, ReturnOnlyTheGivenEndpointsRowsToBeReadAgain) {
+  rows_.give_back_all(2);
+  EXPECT_TRUE(rows_.contains(2));
+  rows_.give_back_all(1);
+  EXPECT_FALSE(rows_.contains(2));
+  EXPECT_FALSE(window_.contains(2));
+}
+
 } // namespace
 } // namespace postrider::actors
