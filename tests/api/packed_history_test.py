@@ -121,6 +121,15 @@ class PackedHistory(unittest.TestCase):
         self.assertGreater(len(answers[0]), 800)
         self.assertEqual(self.rows("/v1/deliveries?tenant=small", 3), newest)
 
+    def test_attempts_by_type_for_many_endpoints_without_statistics(self):
+        [(expected,)] = sql(self.db, """
+            select count(*) from postrider.attempt where event in (
+              select id from postrider.event
+              where tenant = 'large' and type = 'refund.made' offset 0)""")
+        self.assertGreater(expected, 0)
+        self.assertEqual(
+            len(self.rows("/v1/attempts?tenant=large&type=refund.*")), expected)
+
     def test_single_deliveries_and_attempts(self):
         requests = []
         for row in sampled(self.rows("/v1/attempts?")[::23], 16):

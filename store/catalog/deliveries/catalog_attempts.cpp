@@ -133,8 +133,11 @@ public:
       last_values_ = values_;
     }
     const auto rows = loose ? bind(limit) + "::int4" : looked;
-    sql_ = fmt::format("select {} from {} "
-                       "join postrider.endpoint e on e.id = x.endpoint {}"
+    // Without statistics, a plain join could filter all attempts once for each
+    // endpoint of the tenant.
+    sql_ = fmt::format("select {} from {} cross join lateral ("
+                       "select public_id, tenant from postrider.endpoint "
+                       "where id = x.endpoint offset 0) e {}"
                        "order by x.at desc, x.delivery desc, x.number desc "
                        "limit {}",
                        columns, all, loosely(filter), rows);
