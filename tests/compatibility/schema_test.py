@@ -41,7 +41,9 @@ CATALOG = {
                attcollation::regcollation::text as collation, attnotnull,
                pg_get_expr(adbin, adrelid) as default, attidentity,
                attgenerated, attstorage, attcompression, attstattarget,
-               attoptions
+               -- The server's own version stamp differs between databases.
+               array(select option from unnest(attoptions) as option
+                     where not starts_with(option, 'pg_attver=')) as options
         from relation as r
         join pg_attribute on attrelid = r.oid
         left join pg_attrdef on (adrelid, adnum) = (attrelid, attnum)
