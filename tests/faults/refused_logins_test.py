@@ -45,7 +45,8 @@ class SoleNode(Cluster):
             self.wait_for_periodic_connections(node)
             with self.refused(node, "scheduler"):
                 self.wait_for_cause(node)
-                self.assertIn("scheduler", node.missing())
+                # Another user of its connection may notice first.
+                self.wait_for(lambda: "scheduler" in node.missing(), "the name")
                 self.assertTrue(node.is_ready())
             with self.refused(node, "health"):
                 self.wait_for(lambda: not node.is_ready(), "an unready node")
