@@ -46,8 +46,10 @@ costs meter::stop(double seconds) {
         {one.name, cpu[i] - cpu_[i],
          one.family ? family_memory(one.process) : peak_memory(one.process)});
   }
-  found.busy_cores = busy / elapsed;
-  found.other_cores = std::max(0.0, (busy - found.cpu()) / elapsed);
+  // The machine's figure is sampled at ticks, so it can be the smaller one.
+  const auto others = std::max(0.0, busy - found.cpu());
+  found.busy_cores = (found.cpu() + others) / elapsed;
+  found.other_cores = others / elapsed;
   return found;
 }
 

@@ -4,6 +4,7 @@
 
 #include <cctype>
 #include <cmath>
+#include <ctime>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -82,8 +83,14 @@ std::int64_t read_size(const std::string& path, const std::string& name) {
 } // namespace
 
 double cpu_of(pid_t process) {
-  const auto stat = read_stat(process);
-  return stat ? stat->own : 0;
+  // /proc counts in ticks of 10 ms, which a short phase may not reach.
+  clockid_t clock{};
+  timespec used{};
+  if (process <= 0 || ::clock_getcpuclockid(process, &clock) != 0
+      || ::clock_gettime(clock, &used) != 0)
+    return 0;
+  return static_cast<double>(used.tv_sec)
+         + static_cast<double>(used.tv_nsec) / 1e9;
 }
 
 double cpu_of_family(pid_t parent) {
@@ -96,8 +103,10 @@ double cpu_of_family(pid_t parent) {
     if (!before)
       return 0;
     sum = before->own + before->reaped;
+    // In ticks, like `reaped`, or the sum would fall when a child ends.
     for (const auto child : children)
-      sum += cpu_of(child);
+      if (const auto stat = read_stat(child))
+        sum += stat->own;
     if (const auto after = read_stat(parent);
         !after || after->reaped == before->reaped)
       break;
