@@ -2,12 +2,17 @@
 
 #include "tests/faults/history.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
 
 namespace postrider::testing {
+
+/// The longest time between a trigger's timestamp and its commit. The checker
+/// accepts a write from either node this close to a takeover.
+inline constexpr std::chrono::microseconds fence_slack{50'000};
 
 /// What one invariant came to.
 struct verdict {

@@ -10,8 +10,7 @@ namespace postrider::testing {
 
 namespace {
 
-// Between the moment that a trigger notes and the commit it belongs to.
-constexpr std::int64_t slack = 50'000;
+constexpr std::int64_t slack = fence_slack.count();
 
 const reception* arrival_of(const history& of, const attempt_line& one) {
   const auto place = of.receptions().find(one.id);

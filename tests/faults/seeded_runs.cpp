@@ -10,6 +10,7 @@
 
 #include <atomic>
 #include <csignal>
+#include <thread>
 
 namespace postrider::testing {
 
@@ -124,6 +125,7 @@ std::vector<verdict> stall(const std::string& defect, std::string& said) {
   stalled.signal(SIGSTOP);
   bench.start("", with_lease(lease), false);
   EXPECT_TRUE(bench.shop().wait_for(16)); // the new owner's
+  std::this_thread::sleep_for(2 * fence_slack);
   stalled.signal(SIGCONT);
   bench.producer().write_durably(
       mark_line{"pause", "n1", began, ledger_now(), 0});
