@@ -105,6 +105,8 @@ delivery read_delivery(const pg::rows& from, int row) {
   out.endpoints_version = from.int8(row, 14);
   const auto rare = from.int8s(row, 12);
   if (!rare.empty()) {
+    out.sequence = rare[3];
+    out.stream_order = rare[4];
     out.scheduled_as = rare[5];
     out.scheduled_for = rare[6];
   }
@@ -119,8 +121,6 @@ delivery read_delivery(const pg::rows& from, int row) {
     set_owner(out, rare[0]);
     out.was_blocked = rare[1] != 0;
     out.overtaken = rare[2] != 0;
-    out.sequence = rare[3];
-    out.stream_order = rare[4];
   }
   return out;
 }

@@ -20,8 +20,9 @@
 #define POSTRIDER_DELIVERY_COLUMNS                                             \
   "d.id, d.partition, d.endpoint, d.event, d.stream, d.attempts, "             \
   "d.max_attempts, d.size, d.deadline, d.due_at, now(), d.auth_retried, "      \
-  "case when d.scheduled_as is not null or d.due_at is not null "              \
-  "and num_nonnulls(d.moved_to, d.blocked_at, d.overtaken, d.sequence) > 0 "   \
+  "case when d.scheduled_as is not null or d.sequence is not null "            \
+  "or d.due_at is not null "                                                   \
+  "and num_nonnulls(d.moved_to, d.blocked_at, d.overtaken) > 0 "               \
   "then array["                                                                \
   "coalesce(d.moved_to, d.partition), (d.blocked_at is not null)::int, "       \
   "(d.overtaken is true)::int, coalesce(d.sequence, 0), "                      \

@@ -1,7 +1,9 @@
 """Changing `stream_sequence` or the group keeps the order of a backlog."""
 import threading
 import unittest
+from contextlib import closing
 
+import psycopg2
 from harness import TIMEOUT, sql
 from ordering_case import OrderingCase
 
@@ -48,15 +50,18 @@ class TurnedOn(OrderingCase):
 
 
 class AfterALateCommit(OrderingCase):
-    def change(self, before, after):
-        path = self.endpoint(stream_sequence=True, timeout_seconds=1, **before)
-        self.api.call("POST", f"{path}/pause", {})
-        self.send(1, 2, 3)
-        # As if event 1 had committed late, and had been numbered.
+    def displace_first(self):
+        """As if event 1 had committed late, and had been numbered."""
         sql(self.db, """
             update postrider.delivery set sequence = 7, stream_order = %s
             where id = %s""", *sql(self.db, """
             select max(id) * 16384 + 1, min(id) from postrider.delivery""")[0])
+
+    def change(self, before, after):
+        path = self.endpoint(stream_sequence=True, timeout_seconds=1, **before)
+        self.api.call("POST", f"{path}/pause", {})
+        self.send(1, 2, 3)
+        self.displace_first()
         self.api.call("PATCH", path, after)
         self.send(4)
         self.api.call("POST", f"{path}/resume", {})
@@ -82,6 +87,27 @@ class AfterALateCommit(OrderingCase):
     def test_it_keeps_its_place_when_both_change(self):
         self.change({"order_group": "g"},
                     {"order_group": None, "stream_sequence": False})
+
+    def test_prefetched_deliveries_get_the_numbers_that_the_change_gave(self):
+        path = self.endpoint(stream_sequence=True, commit_order=True)
+        self.endpoint("b")
+        # While this is open, the node keeps later deliveries in memory.
+        slow = self.enterContext(closing(psycopg2.connect(self.db)))
+        self.send(100, name="b", key="slow", connection=slow)
+        self.send(1, 2, 3)
+        self.read_everything(101)
+        self.displace_first()
+        self.api.call("PATCH", path, {"stream_sequence": False})
+        self.read_everything(102)
+        slow.commit()
+        self.wait_empty()
+        self.assertEqual([(request.number, request.sequence)
+                          for request in self.requests if request.key == "k"],
+                         [(1, "7"), (2, "1"), (3, "2")])
+
+    def read_everything(self, marker):
+        self.send(marker, name="b", key="marker")
+        self.wait(lambda: marker in self.numbers() and self.count() == 3)
 
 
 class OutdatedNode(OrderingCase):
