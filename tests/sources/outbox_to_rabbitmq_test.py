@@ -43,6 +43,7 @@ class OutboxToRabbitMq(RelayCase):
             "select count(*) from outbox where published_at is null")[0][0]
 
     def test_survives_the_death_of_node_broker_and_database(self):
+        self.broker.save_definitions()
         with ExitStack() as nodes:
             with self.writing(partial(insert_order, self.orders)):
                 with self.node() as first:

@@ -49,6 +49,7 @@ class RabbitMQSource(queue_case.QueueCase):
         return self.counts() == (0, 0)
 
     def test_broker_is_killed(self):
+        self.broker.save_definitions()
         self.check_broker_kill(self.broker)
 
     def test_ids_and_properties_over_tls(self):

@@ -95,6 +95,10 @@ log.console = true
             channel.queue_declare(name, durable=True, arguments=arguments)
             channel.queue_bind(name, exchange or name, binding)
 
+    def save_definitions(self) -> None:
+        """Without this, a kill can lose a binding that was just confirmed."""
+        self.ctl("eval", "ok = mnesia:sync_log().")
+
     def take(self, queue: str) -> list[tuple[str, Any, bytes]]:
         """Removes the messages: routing key, properties and body of each."""
         messages = []
