@@ -46,6 +46,8 @@ struct work {
   time_point read_at;
   /// `read_window::prefetch_mark` at that time.
   std::size_t prefetch_mark = 0;
+  /// The endpoint's settings have changed since `row.after` was read.
+  bool outdated = false;
 };
 
 struct read_query {

@@ -181,8 +181,8 @@ struct delivery {
   std::chrono::milliseconds remaining{0};
   std::int64_t sequence = 0;     ///< gapless number in its stream; 0: none
   std::int64_t stream_order = 0; ///< replaces the id in `position`; 0: none
-  /// The position of the latest retrying, held or blocked delivery before it in
-  /// its strict stream; 0: none.
+  /// The id of the latest retrying, held or blocked delivery before it in its
+  /// strict stream; 0: none.
   std::int64_t after = 0;
   /// Its stored partition, if its endpoint has moved to `partition` since.
   std::optional<std::uint16_t> moved_from = {};

@@ -50,6 +50,7 @@ void delivery_intake::admit(const work& what) {
   if (is_older(*what.to, *of.to)) {
     auto latest = what;
     latest.to = of.to;
+    latest.outdated = what.to->version < of.to->version;
     return admit(latest);
   }
   if (is_older(*of.to, *what.to))
@@ -169,8 +170,11 @@ void delivery_intake::update(const endpoint_ptr& to) {
     return;
   if (queues_.knows(to->id))
     for (auto& [id, open] : deliveries_)
-      if (open.what.row.endpoint == to->id && !open.running)
-        open.what.to = to;
+      if (open.what.row.endpoint == to->id) {
+        open.what.outdated |= open.what.to->version < to->version;
+        if (!open.running)
+          open.what.to = to;
+      }
   if (has_moved(*to, context_.options.lease.partition)) {
     of->to = to; // its circuit breaker is the new owner's concern
     for (const auto& row : queues_.clear(to->id)) {

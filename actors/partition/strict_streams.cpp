@@ -14,14 +14,21 @@ bool strict_streams::block_if_behind(const work& what) {
   if (!recent_.has_open_before(scope, row)
       && !recent_.has_open_before(row.endpoint, row)
       && (row.after == 0 || recent_.predecessor_ended(scope, row)
-          || queues_.has_predecessor(row, what.to->group)))
+          || has_predecessor(what)))
     return false;
   block(what);
   return true;
 }
 
+bool strict_streams::has_predecessor(const work& what) const {
+  if (!deliveries_.contains(what.row.after))
+    return false;
+  const auto& before = deliveries_.at(what.row.after).what;
+  return is_in_turn(before) && before.to->scope() == what.to->scope();
+}
+
 void strict_streams::note_ended(const work& what) {
-  if (applies_to(what))
+  if (is_in_turn(what))
     recent_.note(what.to->scope(), what.row, true, outcomes_.position());
 }
 

@@ -43,6 +43,12 @@ private:
   static bool applies_to(const work& what) {
     return what.to && is_in_strict_stream(*what.to, what.row);
   }
+  /// Whether `block_if_behind` has accounted for all predecessors of a delivery
+  /// in memory. Under earlier settings it may not have looked for them.
+  static bool is_in_turn(const work& what) {
+    return applies_to(what) && !what.outdated;
+  }
+  bool has_predecessor(const work& what) const;
   void block(const work& what);
   void remember_open(const work& what);
 

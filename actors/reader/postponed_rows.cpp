@@ -209,11 +209,11 @@ postponed_rows::place(delivery& row, const endpoint& to,
     add(row, asked_at);
     return placed::not_ready;
   }
-  if (found.released == 0 || waited || row.due != 0 || row.held
-      || window_.contains(found.released))
+  if (!found.after_is_due || waited || row.due != 0 || row.held
+      || window_.contains(found.after))
     return placed::ready;
   screen.stopped.emplace(to.scope(), row.stream);
-  add(row, asked_at, found.released);
+  add(row, asked_at, found.after);
   return placed::awaits_due;
 }
 

@@ -104,9 +104,6 @@ public:
   void stop_awaiting(std::int64_t endpoint);
   void stop_awaiting();
 
-  /// Whether a delivery of the row's strict stream from `row.after` on, and
-  /// before the row, waits or is in flight.
-  bool has_predecessor(const delivery& row, std::int64_t group) const;
   /// Removes and returns what waits behind the row in its strict stream.
   std::vector<delivery> take_followers(const delivery& row, std::int64_t group);
 
@@ -127,14 +124,12 @@ private:
   struct line {
     int out = 0;        ///< attempts in flight; of one request in `fifo`
     bool ready = false; ///< stands in its lane's `ready`
-    /// The position of the last delivery in flight, if others must follow it.
+    /// The position of the first delivery in flight that others must follow.
     std::int64_t sending = 0;
-    std::int64_t sending_from = 0; ///< that of the first one
     std::deque<delivery> waiting;
 
     void note_sending(std::int64_t position) {
-      sending_from = sending == 0 ? position : std::min(sending_from, position);
-      sending = std::max(sending, position);
+      sending = sending == 0 ? position : std::min(sending, position);
     }
   };
 

@@ -54,7 +54,7 @@ std::int64_t lines::end_of_turn(const lane& of, std::int64_t stream) const {
       if (!of.skipped)
         return 0;
       // Waiting for later requests too would starve its probes.
-      bound = std::min(bound, in->second.sending_from);
+      bound = std::min(bound, in->second.sending);
     }
     bound = std::min(bound, first_waiting(other, in->second));
   }
@@ -99,25 +99,6 @@ std::vector<std::int64_t> lines::strict_members(std::int64_t endpoint,
     return of == lanes_.end() || of->second.order != ordering::strict;
   });
   return out;
-}
-
-bool lines::has_predecessor(const delivery& row, std::int64_t group) const {
-  const auto is_between = [&](std::int64_t position) {
-    return position >= row.after && position < row.position();
-  };
-  for (const auto endpoint : strict_members(row.endpoint, group)) {
-    const auto& streams = lanes_.at(endpoint).streams;
-    const auto in = streams.find(row.stream);
-    if (in == streams.end())
-      continue;
-    const auto& rows = in->second.waiting;
-    if (is_between(in->second.sending)
-        || std::any_of(rows.rbegin(), rows.rend(), [&](const delivery& one) {
-             return !one.overtaken && is_between(one.position());
-           }))
-      return true;
-  }
-  return false;
 }
 
 std::vector<delivery> lines::take_followers(const delivery& row,

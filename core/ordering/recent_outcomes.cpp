@@ -8,15 +8,14 @@ void recent_outcomes::note(std::int64_t scope, const delivery& row, bool ended,
   const bool queued = row.due == 0 && !row.held;
   if (ended == queued)
     return;
-  const key of{scope, row.stream, row.position()};
+  const key of{scope, row.stream, ended ? row.id : row.position()};
   (ended ? ended_ : open_).insert_or_assign(of, write);
   writes_.push_back({of, write, std::nullopt});
 }
 
 void recent_outcomes::forget(std::int64_t scope, const delivery& row) {
-  const key of{scope, row.stream, row.position()};
-  open_.erase(of);
-  ended_.erase(of);
+  open_.erase({scope, row.stream, row.position()});
+  ended_.erase({scope, row.stream, row.id});
 }
 
 void recent_outcomes::expire(std::uint64_t written, time_point now,

@@ -35,6 +35,7 @@ public:
   bool empty() const { return writes_.empty(); }
 
 private:
+  /// Scope, stream, and the position if it is open or the id if it has ended.
   using key = std::tuple<std::int64_t, std::int64_t, std::int64_t>;
   struct pending {
     key of;

@@ -89,8 +89,8 @@ struct stream_row {
 struct stream_place {
   std::int64_t sequence = 0;
   std::int64_t stream_order = 0;
-  std::int64_t after = 0;
-  std::int64_t released = 0; ///< the id of `after`, if that is due
+  std::int64_t after = 0; ///< see `delivery::after`
+  bool after_is_due = false;
 };
 using stream_places = std::unordered_map<std::int64_t, stream_place>;
 

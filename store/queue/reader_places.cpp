@@ -115,12 +115,14 @@ void find_blockers(pg::connection& link, std::span<const stream_row> rows,
   if (candidates.empty())
     return;
   const auto found = query_blockers(link, candidates, members);
+  std::map<std::int64_t, std::int64_t> latest; // position of any member's
   for (int row = 0; row < found.size(); ++row) {
-    auto& place = out[found.int8(row, 0)];
-    if (found.int8(row, 1) <= place.after)
+    const auto id = found.int8(row, 0);
+    if (found.int8(row, 1) <= latest[id])
       continue;
-    place.after = found.int8(row, 1);
-    place.released = found.boolean(row, 3) ? found.int8(row, 2) : 0;
+    latest[id] = found.int8(row, 1);
+    out[id].after = found.int8(row, 2);
+    out[id].after_is_due = found.boolean(row, 3);
   }
 }
 

@@ -105,6 +105,25 @@ class Groups(OrderingCase):
             self.wait(lambda: 8 in self.numbers())
         self.check_still_blocks()
 
+    def test_a_member_that_becomes_strict_does_not_hide_a_failure(self):
+        release = threading.Event()
+        self.addCleanup(release.set)
+        self.respond = lambda r: (
+            500 if r.number == 0 else release.wait() and 204)
+        fields = {"ordering_key": "event", "gap_timeout_seconds": 0}
+        self.members("a", ordering="strict", retry="1h", **fields)
+        second, = self.members("b", ordering="fifo", **fields)
+        self.send(0)
+        self.wait(lambda: self.count("state = 'retrying'") == 1)
+        self.send(1, name="b")
+        self.wait(lambda: 1 in self.numbers())
+        self.api.call("PATCH", second, {"ordering": "strict"})
+        self.publish([(2, "a", "k"), (8, "a", "z")])
+        self.wait(lambda: 8 in self.numbers())
+        release.set()
+        self.wait(lambda: self.blocked() or 2 in self.numbers())
+        self.assertEqual(self.numbers("k"), [0, 1])
+
     def test_a_strict_group_waits_for_a_failed_or_paused_member(self):
         self.respond = lambda r: 500 if (r.number, r.attempt) == (0, 0) else 204
         first, _ = self.members("ab", ordering="strict", ordering_key="event",

@@ -39,7 +39,7 @@ protected:
   static delivery released(std::int64_t id, std::int64_t predecessor) {
     auto row = sample_row(id);
     row.due = 1;
-    row.after = sample_row(predecessor).position();
+    row.after = predecessor;
     return row;
   }
 
@@ -250,6 +250,68 @@ TEST_F(PartitionUpdates, AnEndInTheMiddleOfAStrictStreamLetsNothingPass) {
   EXPECT_EQ(sent(), (id_list{1}));
   EXPECT_EQ(last().delivery, 3);
   EXPECT_EQ(last().then, store::settlement::step::block);
+}
+
+// -- which deliveries in memory a strict stream relies on ---------------------
+
+/// Delivery 1 has failed, and is only in the database.
+class StrictPredecessors : public PartitionUpdates {
+protected:
+  void expect_blocked(const actors::work& follower) {
+    tell(partition_, atom::claimed_v, actors::work_list{follower});
+    ASSERT_FALSE(settled().empty());
+    EXPECT_EQ(last().delivery, follower.row.id);
+    EXPECT_EQ(last().then, store::settlement::step::block);
+  }
+};
+
+TEST_F(StrictPredecessors, ADeliveryInBetweenDoesNotHideTheFailure) {
+  edit(make_strict);
+  claim({sample_row(2)});
+  expect_blocked(work_of(released(3, 1)));
+}
+
+TEST_F(StrictPredecessors, NorDoesARetryThatStartedUnderFifo) {
+  claim({released(2, 0)});
+  update(make_strict);
+  expect_blocked(work_of(released(3, 2)));
+}
+
+TEST_F(StrictPredecessors, NorDoesARetryThatWasReadUnderFifo) {
+  const auto stale = work_of(released(2, 0));
+  claim({sample_row(9, 1, 9)});
+  update(make_strict);
+  tell(partition_, atom::claimed_v, actors::work_list{stale});
+  expect_blocked(work_of(released(3, 2)));
+}
+
+TEST_F(StrictPredecessors, NorDoesTheSuccessOfSuchARetry) {
+  claim({released(2, 0), released(3, 0)});
+  update(make_strict);
+  const auto follower = work_of(released(4, 3));
+  answer(0, answered(200));
+  answer(1, answered(200));
+  expect_blocked(follower);
+}
+
+TEST_F(StrictPredecessors, NorDoesARetryFromBeforeTheEndpointJoinedAGroup) {
+  edit(make_strict);
+  claim({released(2, 0)});
+  update([&](endpoint& to) {
+    to.group = 5;
+    to.partition = options().lease.partition;
+  });
+  expect_blocked(work_of(released(3, 2)));
+}
+
+TEST_F(PartitionUpdates, AStrictStreamFollowsARetryWithoutBlocking) {
+  edit(make_strict);
+  claim({released(1, 0), released(2, 1)});
+  const auto follower = work_of(released(3, 2));
+  answer(0, answered(200));
+  answer(1, answered(200));
+  tell(partition_, atom::claimed_v, actors::work_list{follower});
+  EXPECT_EQ(sent(), (id_list{1, 2, 3}));
 }
 
 // -- erasure -----------------------------------------------------------------

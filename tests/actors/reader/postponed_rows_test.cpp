@@ -21,8 +21,8 @@ protected:
     auto rows = testing::take(window_, {testing::row(2)});
     ASSERT_EQ(rows.size(), 1U);
     stream_screen screen;
-    ASSERT_EQ(rows_.place(rows[0], *strict, {.after = 1, .released = 1}, screen,
-                          {}, time_point{}),
+    ASSERT_EQ(rows_.place(rows[0], *strict, {.after = 1, .after_is_due = true},
+                          screen, {}, time_point{}),
               postponed_rows::placed::awaits_due);
   }
 

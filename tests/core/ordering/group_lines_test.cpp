@@ -149,7 +149,7 @@ TEST(RecentOutcomes, LastUntilAReadBeginsAfterTheirWrite) {
   const recent_outcomes::time_point start{};
   recent_outcomes recent;
   auto follower = strict_row(3);
-  follower.after = strict_row(1).position();
+  follower.after = 1;
   recent.note(1, strict_row(1, 1), true, 7);
   recent.note(1, strict_row(2), false, 7);
   EXPECT_FALSE(recent.has_open_before(1, strict_row(2)));
