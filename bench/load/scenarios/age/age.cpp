@@ -68,7 +68,7 @@ private:
   void measure_fresh(const store::history_plan& history) {
     age_trial trial{stage_, options_, history};
     starting_ = trial.count_retention().costs;
-    steady_ = trial.count_workload();
+    steady_ = trial.count_workload(short_pages::fill);
     // Whether a periodic statement falls into one phase or the other is chance.
     for (const auto& [key, work] : steady_)
       keep_highest(starting_, key, work);

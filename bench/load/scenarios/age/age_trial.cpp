@@ -113,7 +113,7 @@ age_trial::retention_result age_trial::count_retention() {
   return result;
 }
 
-work_costs age_trial::count_workload() {
+work_costs age_trial::count_workload(short_pages how) {
   fmt::print(stderr, "{}: traffic, routes and periodic jobs\n", plan_.name);
   use_node(node_mode::counted);
   if (!routes_)
@@ -125,7 +125,7 @@ work_costs age_trial::count_workload() {
   // In a short run, the node has not yet noticed the snapshot.
   if (holds_snapshot_)
     pause_until(end);
-  routes_->call_all(*api_, ledger_);
+  routes_->call_all(*api_, ledger_, how);
   pause_until(end);
   return ledger_.close();
 }
@@ -145,7 +145,7 @@ work_costs age_trial::count_routes_after_deliveries() {
   database_.vacuum();
   run_traffic(3);
   ledger_.open();
-  routes_->call_all(*api_, ledger_);
+  routes_->call_all(*api_, ledger_, short_pages::fill);
   auto costs = ledger_.close();
   std::erase_if(costs, [](const auto& one) { return !one.second.job.empty(); });
   return costs;

@@ -28,7 +28,7 @@ public:
   /// From the start of a node until it has removed all that has expired.
   retention_result count_retention();
   /// Live traffic, every read route and a round of every periodic job.
-  work_costs count_workload();
+  work_costs count_workload(short_pages how = short_pages::accept);
   /// Only the read routes, after as many deliveries as under the snapshot.
   work_costs count_routes_after_deliveries();
   /// The snapshot is held until `count_end_of_write_transaction`.

@@ -14,7 +14,8 @@ namespace postrider::app {
 namespace {
 
 /// So short that one day of a small history fills it.
-constexpr const char* short_page = "limit=5";
+constexpr std::size_t page_size = 5;
+const std::string page_limit = fmt::format("limit={}", page_size);
 /// The same for a route that counts rows instead of returning them.
 constexpr const char* short_count = "examine=5";
 /// The variant of such a route without a limit.
@@ -40,6 +41,20 @@ std::vector<std::string> enumerated_values(const nlohmann::json& schema) {
   return values;
 }
 
+/// Follows the cursor until the list has ended or has given `page_size` rows.
+void fill_page(api_client& api, const std::string& target,
+               nlohmann::json page) {
+  std::size_t rows = 0;
+  while (page.contains("next_cursor") && page["next_cursor"].is_string()) {
+    rows += page["data"].size();
+    if (rows >= page_size)
+      return;
+    page = json_of_call(
+        api, "GET",
+        target + "&cursor=" + page["next_cursor"].get<std::string>());
+  }
+}
+
 } // namespace
 
 read_routes::read_routes(api_client& api,
@@ -61,10 +76,10 @@ read_routes::read_routes(api_client& api,
     const bool paged =
         document.contains(path)
             ? parameters.dump().find("parameters/limit") != std::string::npos
-            : api.call("GET", paths[0].second + '?' + short_page).status == 200;
+            : api.call("GET", paths[0].second + '?' + page_limit).status == 200;
     const bool counts =
         parameters.dump().find(R"("name":"examine")") != std::string::npos;
-    const std::string bound = paged ? short_page : counts ? short_count : "";
+    const std::string bound = paged ? page_limit : counts ? short_count : "";
     for (const auto& [label, target] : paths)
       requests_.push_back(
           {name, label,
@@ -159,7 +174,8 @@ read_routes::samples read_routes::paths_of(std::string path) {
   return all;
 }
 
-void read_routes::call_all(api_client& api, cost_ledger& ledger) {
+void read_routes::call_all(api_client& api, cost_ledger& ledger,
+                           short_pages how) {
   for (const auto& one : requests_) {
     const auto name =
         one.variant.empty() ? one.route : one.route + " (" + one.variant + ')';
@@ -168,6 +184,8 @@ void read_routes::call_all(api_client& api, cost_ledger& ledger) {
         api.call(one.body.empty() ? "GET" : "POST", one.target, one.body);
     if (answer.status == 0)
       throw std::runtime_error{name + ": " + answer.fault};
+    if (how == short_pages::fill && one.target.ends_with(page_limit))
+      fill_page(api, one.target, nlohmann::json::parse(answer.body, {}, false));
     const auto has = [&](const char* field) {
       return answer.body.find(field) != std::string::npos;
     };

@@ -4,6 +4,7 @@
 #include "bench/load/scenarios/age/cost_ledger.hpp"
 #include "store/bench/aged_database.hpp"
 
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -11,6 +12,11 @@
 #include <vector>
 
 namespace postrider::app {
+
+/// What to do when a list returns a short page and a cursor, because its time
+/// is up. How much it has read by then depends on the machine's load, so a
+/// baseline has to fill the page.
+enum class short_pages : std::uint8_t { accept, fill };
 
 /// Requests for every read route of the route table: one for each sample of
 /// its resource, and one for each value of each filter in the node's OpenAPI
@@ -21,7 +27,7 @@ public:
   read_routes(api_client& api, const store::history_samples& history);
 
   /// Each request is one call in the ledger. Throws if one gets no response.
-  void call_all(api_client& api, cost_ledger& ledger);
+  void call_all(api_client& api, cost_ledger& ledger, short_pages how);
   /// The routes that no request has succeeded on.
   const std::set<std::string>& unmeasured() const { return unmeasured_; }
 
