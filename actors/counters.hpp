@@ -2,6 +2,7 @@
 
 #include "actors/meters.hpp"
 #include "core/limits/bottleneck_board.hpp"
+#include "core/limits/throttle_board.hpp"
 #include "core/ordering/unavailable_members.hpp"
 #include "core/supervision/connection_board.hpp"
 
@@ -63,6 +64,7 @@ struct counters {
   std::atomic<bool> awaits_partitions{false};
   engine_meters meters;
   bottleneck_board limited;
+  throttle_board throttled;
   connection_board connections;
   unavailable_members unavailable;
 
