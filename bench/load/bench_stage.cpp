@@ -216,6 +216,13 @@ arrival_totals bench_stage::arrivals() {
   return nginx_ ? nginx_->log().totals() : receiver_->totals();
 }
 
+std::vector<const node_handle*> bench_stage::nodes() const {
+  std::vector<const node_handle*> all{node_.get()};
+  for (const auto& one : others_)
+    all.push_back(one.get());
+  return all;
+}
+
 pid_t bench_stage::receiver_pid() const {
   return nginx_ ? nginx_->pid() : receiver_->pid();
 }

@@ -115,6 +115,8 @@ public:
   /// Of nginx if there is one, otherwise of the receiver.
   arrival_totals arrivals();
   node_handle& node() noexcept { return *node_; }
+  /// That one and the others of `start_at_work`.
+  std::vector<const node_handle*> nodes() const;
 
   /// Creates endpoints, numbered after the existing ones. The stage's receiver
   /// knows only those of `stage_options`, so others need a `url`.

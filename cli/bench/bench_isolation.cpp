@@ -1,6 +1,8 @@
 #include "cli/bench/bench_helpers.hpp"
 #include "cli/options.hpp"
 
+#include <algorithm>
+
 namespace postrider::app {
 
 namespace {
@@ -48,13 +50,42 @@ void add_sick(CLI::App& bench, action& chosen) {
   run_with(*command, chosen, options, bench_sick);
 }
 
+/// `--load` and its options. The command has its other options already.
+void add_noisy_loads(CLI::App& command, neighbour_options& into) {
+  auto names = noisy_load_names();
+  names.emplace_back("all");
+  const auto choose = [&into](const std::vector<std::string>& loads) {
+    into.loads =
+        std::ranges::count(loads, "all") > 0 ? noisy_load_names() : loads;
+  };
+  auto* load = command
+                   .add_option_function<std::vector<std::string>>(
+                       "--load", choose,
+                       "Run these loads of a noisy tenant instead of a backlog")
+                   ->check(one_of(names))
+                   ->type_name("NAME")
+                   ->delimiter(',');
+  // Each load needs a new database, and has targets of its own.
+  for (const auto* other :
+       {"--backlog", "--keep-p99", "--database-url-file", "--dir"})
+    load->excludes(other);
+  add_count(command, "--batch", into.sizes.batch, 1'000,
+            "Events per batch of the noisy tenant")
+      ->needs(load);
+  add_nginx_option(command, into.nginx)->needs(load);
+  command.parse_complete_callback([&command, &into] {
+    if (command.count("--endpoints") > 0)
+      into.sizes.endpoints = into.endpoints;
+  });
+}
+
 void add_neighbour(CLI::App& bench, action& chosen) {
   auto* command = bench.add_subcommand(
-      "neighbour", "Measure how one tenant's backlog delays nine others");
+      "neighbour", "Measure how one tenant delays nine others");
   auto options = std::make_shared<given<neighbour_options>>();
   auto& own = options->own;
   add_count(*command, "--endpoints", own.endpoints, 100'000,
-            "Endpoints of the backlogged tenant");
+            "Endpoints of the tenth tenant (with --load: 10000)");
   add_count(*command, "--backlog", own.backlog, 100'000'000,
             "Events in the backlog");
   add_rate(*command, "--rate", own.rate,
@@ -64,14 +95,18 @@ void add_neighbour(CLI::App& bench, action& chosen) {
                       "Measurement time (default 15s)");
   add_keep_p99(*command, own.bounds);
   add_bench_options(*command, options->all, false);
+  add_noisy_loads(*command, own);
   command->footer(
       "Open loop, as in `e2e`: nine tenants with two endpoints each, first "
       "alone,\n"
       "then while a tenth tenant's backlog drains. Stops early if the backlog\n"
-      "empties.\n\n"
+      "empties. With --load, the tenth tenant instead does the most that the\n"
+      "default limits allow, on a new database for each load.\n\n"
       "EXAMPLES\n"
       "  postrider bench neighbour\n"
-      "  postrider bench neighbour --backlog 100000 --by sql");
+      "  postrider bench neighbour --backlog 100000 --by sql\n"
+      "  postrider bench neighbour --load all\n"
+      "  postrider bench neighbour --load filters,fanout --endpoints 200");
   run_with(*command, chosen, options, bench_neighbour);
 }
 

@@ -1,9 +1,11 @@
 #include "store/bench/bench_rows.hpp"
 
+#include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
 #include "core/public_id.hpp"
 #include "store/error.hpp"
 #include "store/pg/session.hpp"
+#include "store/secrets/sealed_kinds.hpp"
 #include "store/secrets/sealing.hpp"
 
 #include <fmt/format.h>
@@ -43,6 +45,30 @@ with given as materialized (
 insert into postrider.endpoint_secret (endpoint, sealed)
 select given.id, decode(given.sealed, 'hex')
 from given join made on made.id = given.id)";
+
+// `jsonb_populate_record` keeps the columns that it is not given.
+constexpr const char* copy_endpoints_sql = R"(
+with given as materialized (
+  select nextval(pg_get_serial_sequence('postrider.endpoint', 'id')) as id,
+         g.original, g.public_id
+  from unnest($1::bigint[], $2::uuid[]) as g(original, public_id)
+), made as (
+  insert into postrider.endpoint overriding system value
+  select copied.*
+  from given as g join postrider.endpoint as e on e.id = g.original,
+       jsonb_populate_record(e, jsonb_build_object(
+         'id', g.id, 'public_id', g.public_id, 'partition',
+         g.id % (select count(*) from postrider.partition))) as copied
+), wanted as (
+  insert into postrider.subscription
+  select copied.*
+  from given as g join postrider.subscription as s on s.endpoint = g.original,
+       jsonb_populate_record(s, jsonb_build_object('endpoint', g.id)) as copied
+)
+insert into postrider.endpoint_secret (endpoint, kind, sealed)
+select g.id, s.kind, decode(s.sealed, 'base64')
+from unnest($3::uuid[], $4::text[], $5::text[]) as s(public_id, kind, sealed)
+join given as g using (public_id))";
 
 // Delivery ids are drawn in the order of the numbers: it is the order of
 // sending.
@@ -150,6 +176,57 @@ void bench_rows::remove_idle(const std::string& tenant) {
                       "and uid like 'idle-%'",
                       tenant);
   });
+}
+
+void bench_rows::copy_endpoints(const std::string& tenant, std::size_t total,
+                                const std::string& secret_key) {
+  const auto box = box_of(secret_key);
+  struct original {
+    std::int64_t id = 0;
+    std::vector<std::pair<std::string, std::string>> secrets; ///< kind, bytes
+  };
+  const auto originals = impl_->link.run([&](transaction& work) {
+    std::vector<original> all;
+    for (const auto& row : work.exec_params(
+             "select e.id, e.public_id, s.kind, s.sealed "
+             "from postrider.endpoint as e join postrider.endpoint_secret as s "
+             "on s.endpoint = e.id where e.tenant = $1 order by e.id, s.id",
+             tenant)) {
+      if (const auto id = row[0].as<std::int64_t>();
+          all.empty() || all.back().id != id)
+        all.push_back({id, {}});
+      const auto context =
+          sealing_context(parse_uuid(row[1].c_str()).value(), row[2].c_str());
+      all.back().secrets.emplace_back(
+          row[2].c_str(),
+          box.open(pqxx::binarystring{row[3]}.str(), context).value());
+    }
+    return all;
+  });
+  for (auto made = originals.size(); made < total;) {
+    std::vector<std::int64_t> from;
+    std::vector<std::string> ids;
+    std::vector<std::string> owners;
+    std::vector<std::string> secret_kinds;
+    std::vector<std::string> sealed;
+    for (; made < total && ids.size() < 500; ++made) {
+      const auto& one = originals.at(made % originals.size());
+      const auto id = random_id();
+      from.push_back(one.id);
+      ids.push_back(to_string(id));
+      for (const auto& [kind, bytes] : one.secrets) {
+        owners.push_back(ids.back());
+        secret_kinds.push_back(kind);
+        sealed.push_back(
+            encode_base64(box.seal(bytes, sealing_context(id, kind))));
+      }
+    }
+    impl_->link.run([&](transaction& work) {
+      work.exec_params0(copy_endpoints_sql, number_array(from), text_array(ids),
+                        text_array(owners), text_array(secret_kinds),
+                        text_array(sealed));
+    });
+  }
 }
 
 void bench_rows::write_backlog(const backlog& what) {

@@ -11,7 +11,8 @@ namespace postrider::store {
 
 /// Rows in numbers for which one call each would take too long, as a benchmark
 /// needs them. Each call is one statement or few. Not while a node is at work,
-/// but for `hold_horizon`. Throws `error`; not thread-safe.
+/// but for `copy_endpoints` and `hold_horizon`. Throws `error`; not
+/// thread-safe.
 class bench_rows {
 public:
   explicit bench_rows(const std::string& url);
@@ -29,6 +30,10 @@ public:
   /// All by one statement; their `uid` begins with `idle-`.
   void make_idle(const idle_endpoints& what);
   void remove_idle(const std::string& tenant);
+  /// Copies the tenant's endpoints round-robin, with their subscriptions and
+  /// secrets, until it has `total`. It needs at least one, and none with a uid.
+  void copy_endpoints(const std::string& tenant, std::size_t total,
+                      const std::string& secret_key);
 
   /// What stands in a payload before the number of the event, between that and
   /// the moment it was meant for, and behind.

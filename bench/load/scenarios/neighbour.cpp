@@ -1,6 +1,8 @@
 #include "bench/load/producer/steady_load.hpp"
 #include "bench/load/scenarios/backlog.hpp"
 #include "bench/load/scenarios/isolation.hpp"
+#include "bench/load/scenarios/noisy/noisy_trial.hpp"
+#include "bench/load/scenarios/relay/programs.hpp"
 
 #include <fmt/format.h>
 
@@ -16,8 +18,21 @@ constexpr std::size_t steady_tenants = 9;
 constexpr std::size_t endpoints_each = 2;
 constexpr std::size_t steady_endpoints = steady_tenants * endpoints_each;
 
-steady_options steady_part(bench_stage& stage, const neighbour_options& options,
-                           std::uint64_t first) {
+void measure_noisy_loads(const bench_stage& stage,
+                         const neighbour_options& options,
+                         bench_report& report) {
+  if (std::ranges::count(options.loads, "tls") > 0)
+    find_nginx(options.nginx.program); // fails before anything is measured
+  report.checks_arrivals = false;
+  for (const auto& name : options.loads)
+    measure_noisy_load(stage, name, options, report);
+}
+
+} // namespace
+
+steady_options quiet_traffic(bench_stage& stage,
+                             const neighbour_options& options,
+                             std::uint64_t first) {
   steady_options how;
   how.targets = stage.targets(0, steady_endpoints);
   how.first = first;
@@ -28,27 +43,36 @@ steady_options steady_part(bench_stage& stage, const neighbour_options& options,
   return how;
 }
 
-} // namespace
-
 void set_up(const neighbour_options& options, stage_options& stage) {
   stage.groups.clear();
   for (std::size_t i = 1; i <= steady_tenants; ++i)
     stage.groups.push_back(
         {.tenant = bench_stage::tenants()[i], .count = endpoints_each});
-  stage.groups.push_back({.count = options.endpoints});
+  if (options.loads.empty())
+    stage.groups.push_back({.count = options.endpoints});
 }
 
 bench_report bench_neighbour(bench_stage& stage,
                              const neighbour_options& options) {
   auto report = stage.start_report("neighbour");
-  report.settings.emplace_back("backlog", std::to_string(options.backlog));
+  if (options.loads.empty()) {
+    report.settings.emplace_back("backlog", std::to_string(options.backlog));
+  } else {
+    report.settings.emplace_back("noisy_endpoints",
+                                 std::to_string(options.sizes.endpoints));
+    report.settings.emplace_back("batch", std::to_string(options.sizes.batch));
+  }
   report.settings.emplace_back(
       "loop", fmt::format("open at {:g}/s of each of nine", options.rate));
   report.settings.emplace_back("by", options.sql ? "sql" : "http");
   report.settings.emplace_back("duration",
                                fmt::format("{}ms", options.duration.count()));
+  if (!options.loads.empty()) {
+    measure_noisy_loads(stage, options, report);
+    return report;
+  }
   stage.start_at_work();
-  steady_load alone{stage, steady_part(stage, options, 0)};
+  steady_load alone{stage, quiet_traffic(stage, options, 0)};
   auto accepted = add_steady_phase(stage, "alone", alone, report, 0);
   stage.stop_node();
 
@@ -57,7 +81,7 @@ bench_report bench_neighbour(bench_stage& stage,
                 options.backlog);
   number += options.backlog;
   stage.start_at_work();
-  steady_load beside{stage, steady_part(stage, options, number)};
+  steady_load beside{stage, quiet_traffic(stage, options, number)};
   const auto backlog_left = [&] {
     const auto delivered = stage.receiver().totals().unique - accepted;
     return options.backlog - std::min(delivered, options.backlog);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "bench/load/bench_stage.hpp"
+#include "bench/load/scenarios/noisy/noisy_loads.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -78,11 +79,15 @@ struct neighbour_options {
   bool sql = false; ///< published in SQL, not over HTTP
   std::chrono::milliseconds duration{15'000};
   isolation_bounds bounds;
+  /// Of `noisy_load_names`: measured in turn, instead of the backlog.
+  std::vector<std::string> loads;
+  noisy_sizes sizes;
+  nginx_options nginx;
 };
 
 void set_up(const neighbour_options& options, stage_options& stage);
 /// Nine tenants send steadily, alone and while the backlog of a tenth is
-/// drained.
+/// drained, or beside each of the `loads`.
 bench_report bench_neighbour(bench_stage& stage,
                              const neighbour_options& options);
 

@@ -1,6 +1,7 @@
 #include "bench/load/scenarios/https/certificate_authority.hpp"
 
 #include <fmt/format.h>
+#include <openssl/param_build.h>
 #include <openssl/pem.h>
 #include <openssl/rsa.h>
 #include <openssl/x509v3.h>
@@ -19,6 +20,69 @@ using x509_extensions = std::vector<std::pair<int, std::string>>;
 void require_openssl(bool done) {
   if (!done)
     throw std::runtime_error{"OpenSSL cannot create the test certificates"};
+}
+
+template <class Object>
+auto owned(Object* made, void (*release)(Object*)) {
+  require_openssl(made != nullptr);
+  return std::unique_ptr<Object, void (*)(Object*)>{made, release};
+}
+
+auto prime_of_group(const std::string& group) {
+  const auto context = owned(EVP_PKEY_CTX_new_from_name(nullptr, "DH", nullptr),
+                             EVP_PKEY_CTX_free);
+  EVP_PKEY* made = nullptr;
+  EVP_PKEY_paramgen_init(context.get());
+  require_openssl(EVP_PKEY_CTX_set_group_name(context.get(), group.c_str())
+                  == 1);
+  EVP_PKEY_paramgen(context.get(), &made);
+  BIGNUM* prime = nullptr;
+  EVP_PKEY_get_bn_param(owned(made, EVP_PKEY_free).get(), "p", &prime);
+  return owned(prime, BN_free);
+}
+
+key_pointer rsa_of_published_primes(int bits) {
+  const auto p = prime_of_group(fmt::format("modp_{}", bits / 2));
+  const auto q = prime_of_group(fmt::format("ffdhe{}", bits / 2));
+  const auto pool = owned(BN_CTX_new(), BN_CTX_free);
+  const auto fields = owned(OSSL_PARAM_BLD_new(), OSSL_PARAM_BLD_free);
+  auto* work = pool.get();
+  BN_CTX_start(work);
+  const auto number = [&](const auto& compute) {
+    auto* made = BN_CTX_get(work);
+    require_openssl(made != nullptr && compute(made));
+    return made;
+  };
+  const auto minus_one = [&](const BIGNUM* a) {
+    return number([&](auto* to) { return BN_sub(to, a, BN_value_one()); });
+  };
+  const auto product = [&](const BIGNUM* a, const BIGNUM* b) {
+    return number([&](auto* to) { return BN_mul(to, a, b, work); });
+  };
+  const auto inverse = [&](const BIGNUM* a, const BIGNUM* modulus) {
+    return number(
+        [&](auto* to) { return BN_mod_inverse(to, a, modulus, work); });
+  };
+  const auto* e = number([](auto* to) { return BN_set_word(to, RSA_F4); });
+  const std::pair<const char*, const BIGNUM*> parts[] = {
+      {"n", product(p.get(), q.get())},
+      {"e", e},
+      {"d", inverse(e, product(minus_one(p.get()), minus_one(q.get())))},
+      {"rsa-factor1", p.get()},
+      {"rsa-factor2", q.get()},
+      {"rsa-exponent1", inverse(e, minus_one(p.get()))},
+      {"rsa-exponent2", inverse(e, minus_one(q.get()))},
+      {"rsa-coefficient1", inverse(q.get(), p.get())}};
+  for (const auto& [name, value] : parts)
+    require_openssl(OSSL_PARAM_BLD_push_BN(fields.get(), name, value) == 1);
+  const auto all =
+      owned(OSSL_PARAM_BLD_to_param(fields.get()), OSSL_PARAM_free);
+  const auto context = owned(
+      EVP_PKEY_CTX_new_from_name(nullptr, "RSA", nullptr), EVP_PKEY_CTX_free);
+  EVP_PKEY* key = nullptr;
+  EVP_PKEY_fromdata_init(context.get());
+  EVP_PKEY_fromdata(context.get(), &key, EVP_PKEY_KEYPAIR, all.get());
+  return owned(key, EVP_PKEY_free);
 }
 
 struct certified_key {
@@ -68,6 +132,13 @@ std::string certificate_pem(const certified_key& of) {
       [&](BIO* out) { return PEM_write_bio_X509(out, of.certificate.get()); });
 }
 
+std::string key_pem(const certified_key& of) {
+  return write_pem([&](BIO* out) {
+    return PEM_write_bio_PrivateKey(out, of.key.get(), nullptr, nullptr, 0,
+                                    nullptr, nullptr);
+  });
+}
+
 } // namespace
 
 struct certificate_authority::state {
@@ -94,10 +165,7 @@ std::string certificate_authority::root() const {
 }
 
 std::string certificate_authority::server_key() const {
-  return write_pem([&](BIO* out) {
-    return PEM_write_bio_PrivateKey(out, state_->server.key.get(), nullptr,
-                                    nullptr, 0, nullptr, nullptr);
-  });
+  return key_pem(state_->server);
 }
 
 std::string
@@ -111,6 +179,14 @@ certificate_authority::issue(const std::vector<std::string>& addresses) {
             fmt::format("IP:{}", fmt::join(addresses, ",IP:"))}});
   return certificate_pem(state_->server)
          + certificate_pem(state_->intermediate);
+}
+
+std::pair<std::string, std::string>
+certificate_authority::issue_client(int bits) {
+  certified_key client{.key = rsa_of_published_primes(bits)};
+  certify(client, state_->intermediate, "Benchmark client", ++state_->serial,
+          {{NID_ext_key_usage, "clientAuth"}});
+  return {certificate_pem(client), key_pem(client)};
 }
 
 } // namespace postrider::app

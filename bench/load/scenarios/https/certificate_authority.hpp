@@ -2,6 +2,7 @@
 
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace postrider::app {
@@ -20,6 +21,10 @@ public:
   std::string server_key() const;
   /// A server certificate for these IP addresses, then the intermediate.
   std::string issue(const std::vector<std::string>& addresses);
+  /// A client certificate and its RSA key of 4096, 6144, 8192, 12288 or 16384
+  /// bits. The key is no secret: finding such primes takes minutes, so it is
+  /// made of published ones.
+  std::pair<std::string, std::string> issue_client(int bits);
 
 private:
   struct state;
