@@ -37,6 +37,8 @@ set_tests_properties(compatibility.upgrade deploy.package
 set_tests_properties(cli.process lifecycle.operator lifecycle.recover
   api.packed_history notifications.incidents ordering.groups sources.write_back
   PROPERTIES TIMEOUT 600)
+# It starts a dozen database servers.
+set_tests_properties(bench.neighbour PROPERTIES TIMEOUT 600)
 # With --long it fails over twenty times.
 set_tests_properties(failover.asynchronous PROPERTIES TIMEOUT 1200)
 # Its seeds take a minute on idle cores, and four with --long.

@@ -19,7 +19,8 @@ using namespace std::chrono_literals;
 constexpr std::int64_t tolerated_p99 = 250'000; // µs
 constexpr std::int64_t tolerated_factor = 10;
 constexpr std::int64_t tolerated_mib = 512;
-/// An accepted event that has not arrived this long after the last is an error.
+/// An event that is missing this long after the last response is an error, and
+/// counts with this latency.
 constexpr std::int64_t arrival_timeout = 5'000'000; // µs
 /// A load ends early once its events and deliveries take about this much.
 constexpr std::uint64_t disk_budget = std::uint64_t{4} << 30;
@@ -94,16 +95,22 @@ public:
     const auto deadline = monotonic_now() + arrival_timeout;
     while (missing() > 0 && monotonic_now() < deadline)
       stage_.pause(20ms);
-    phase.facts.emplace_back("missing", missing());
-    errors_ += published.refused + published.failed + missing();
-    if (!portal_.empty()) {
-      const auto read = reads.counts();
-      phase.latencies.emplace_back("read", read.latencies);
-      phase.facts.emplace_back("failed_reads", read.failed);
-      // Without any response there is no latency that could show the wait.
-      errors_ += read.statuses.empty() ? 1 : read.failed;
-    }
+    const auto late = missing();
     add_latencies(stage_, load, phase);
+    for (std::uint64_t i = 0; i < late; ++i)
+      phase.latencies.back().second.add(arrival_timeout);
+    phase.facts.emplace_back("missing", late);
+    errors_ += published.refused + published.failed + late;
+    if (!portal_.empty()) {
+      // The read in flight may be the slowest.
+      const auto answered = reads.counts().latencies.count();
+      while (reads.counts().latencies.count() == answered)
+        stage_.pause(20ms);
+      const auto read = reads.counts();
+      phase.latencies.emplace(phase.latencies.begin(), "read", read.latencies);
+      phase.facts.emplace_back("failed_reads", read.failed);
+      errors_ += read.failed;
+    }
     return phase;
   }
 
@@ -147,13 +154,17 @@ void judge_quiet_latencies(const bench_phase& alone, const bench_phase& beside,
   }
 }
 
-void judge_peak_memory(const bench_stage& stage, const std::string& phase,
+/// Also updates the phase, since the load has gone on after its meter stopped.
+void judge_peak_memory(const bench_stage& stage, bench_phase& phase,
                        bench_report& report) {
   std::int64_t mib = 0;
-  for (const auto* node : stage.nodes())
-    mib = std::max(mib, peak_memory(node->pid()) >> 20);
+  auto part = phase.used.parts.begin(); // the nodes come first
+  for (const auto* node : stage.nodes()) {
+    part->memory = peak_memory(node->pid());
+    mib = std::max(mib, part++->memory >> 20);
+  }
   report.verdicts.push_back({fmt::format("node memory < {} MiB", tolerated_mib),
-                             phase, static_cast<double>(mib),
+                             phase.name, static_cast<double>(mib),
                              mib < tolerated_mib});
 }
 
@@ -208,7 +219,7 @@ void measure_noisy_load(const bench_stage& model, const std::string& name,
                              static_cast<double>(quiet.errors()),
                              quiet.errors() == 0});
   judge_quiet_latencies(alone, beside, report);
-  judge_peak_memory(stage, beside.name, report);
+  judge_peak_memory(stage, beside, report);
   report.phases.push_back(alone);
   report.phases.push_back(std::move(beside));
 }
