@@ -1,5 +1,6 @@
 #include "store/secrets/endpoint_secrets.hpp"
 
+#include "core/crypto/stored_identity.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/receiver_auth.hpp"
 #include "core/template/header_values.hpp"
@@ -170,13 +171,11 @@ bool endpoint_secrets::identify(std::string_view certificate) {
   if (certificate.empty())
     return true;
   // Whether it is still valid is for the receiver to say.
-  auto read =
-      read_client_identity(certificate, certificate_key_, of_->tenant, {});
-  auto* identity = std::get_if<client_identity>(&read);
-  if (identity)
-    extras_->identity =
-        std::make_shared<const client_identity>(std::move(*identity));
-  return identity != nullptr;
+  if (certificate_key_.empty())
+    return false;
+  extras_->identity = std::make_shared<const client_identity>(
+      stored_client_identity(certificate, certificate_key_, of_->tenant));
+  return true;
 }
 
 void endpoint_secrets::finish(std::string_view signature,

@@ -1,3 +1,4 @@
+#include "core/crypto/base64.hpp"
 #include "core/http/receiver_auth.hpp"
 #include "tests/net/http_client_fixture.hpp"
 #include "tests/support/certificates.hpp"
@@ -119,6 +120,27 @@ TEST_F(HttpClientIdentity, MustFitItsKey) {
             std::string::npos);
   EXPECT_NE(fault(weak.certificate, weak.key).find("weak"), std::string::npos);
   EXPECT_NE(fault(old.certificate, old.key).find("expired"), std::string::npos);
+}
+
+TEST_F(HttpClientIdentity, IsNotDecodedIfThatCouldTakeMinutes) {
+  // PKCS #8 for DSA, with p = x = 2^16383 - 1, q = 3 and g = 2.
+  const auto der = [](char tag, const std::string& content) {
+    return std::string{tag, '\x82', static_cast<char>(content.size() >> 8),
+                       static_cast<char>(content.size())}
+           + content;
+  };
+  const auto large = der(2, '\x7f' + std::string(2047, '\xff'));
+  const auto algorithm = "\x06\x07\x2a\x86\x48\xce\x38\x04\x01"
+                         + der(0x30, large + "\x02\x01\x03\x02\x01\x02");
+  const auto text = encode_base64(
+      der(0x30, std::string{2, 1, 0} + der(0x30, algorithm) + der(4, large)));
+  std::string key = "-----BEGIN PRIVATE KEY-----\n";
+  for (std::size_t at = 0; at < text.size(); at += 64)
+    key += text.substr(at, 64) + '\n';
+  const auto read = read_client_identity(
+      content_of(authority_.issue({.common_name = "a"}).certificate),
+      key + "-----END PRIVATE KEY-----\n", "a", {});
+  EXPECT_TRUE(std::get<std::string>(read).starts_with("the key is too large"));
 }
 
 // -- tokens ------------------------------------------------------------------
