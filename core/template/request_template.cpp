@@ -56,6 +56,53 @@ bool is_delivery_id_header(const element& field) {
          && !lone->per_endpoint;
 }
 
+/// Frees what rendering never reads. An element takes about 200 bytes, so a run
+/// of constants becomes one element, whose JSON includes the later names.
+void compact(element& json) {
+  if (!json.constant.empty()) {
+    json.text = {};
+    json.items = std::vector<element>{};
+    return;
+  }
+  std::vector<element> kept;
+  for (auto& item : json.items) {
+    compact(item);
+    if (item.constant.empty() || kept.empty() || kept.back().constant.empty()) {
+      kept.push_back(std::move(item));
+      continue;
+    }
+    auto& run = kept.back().constant;
+    run += ',';
+    if (json.kind == json_kind::object) {
+      run += '"';
+      append_escaped(run, item.name, escaping::json);
+      run += "\":";
+    }
+    run += item.constant;
+  }
+  json.items = std::move(kept);
+}
+
+void compact(std::vector<assignment>& fields) {
+  for (auto& field : fields) {
+    if (field.value)
+      compact(*field.value);
+    compact(field.fields);
+  }
+}
+
+void compact(request_template& whole) {
+  compact(whole.set);
+  if (!whole.body)
+    return;
+  if (whole.syntax == escaping::json)
+    return compact(*whole.body);
+  // A form reads the text of each string field.
+  for (auto& field : whole.body->items)
+    if (field.kind != json_kind::string)
+      compact(field);
+}
+
 class template_reader {
 public:
   explicit template_reader(api::faults& found) : found_{found} {}
@@ -282,6 +329,7 @@ request_template compile(std::string_view stored) {
   if (!found.empty())
     out.defect = "the stored " + found.listed().front().pointer + ' '
                  + found.listed().front().detail;
+  compact(out);
   return out;
 }
 
