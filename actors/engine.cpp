@@ -8,6 +8,8 @@
 #include "actors/supervision/progress.hpp"
 #include "actors/supervision/root_supervisor.hpp"
 #include "core/limits/seats.hpp"
+#include "core/limits/tenant_workers.hpp"
+#include "net/client/settings.hpp"
 #include "targets/target.hpp"
 
 #include <caf/actor_system.hpp>
@@ -60,7 +62,8 @@ public:
         ingest_limit_{live_->ingest_queue},
         query_limit_{live_->query_queue} {
     // Shared, so that any loop can resume a TLS session.
-    const auto http = net::make_settings(options_.live.http);
+    const auto http = std::make_shared<const net::client::settings>(
+        options_.live.http, workers_);
     for (std::size_t i = 0; i < std::max<std::size_t>(1, options_.loops); ++i)
       senders_.push_back(std::make_shared<targets::dispatcher>(
           std::make_shared<net::http_client>(http)));
@@ -216,6 +219,7 @@ public:
     }
     clean_ = clean_ && !cut_off_;
     stop_now();
+    workers_->stop();
     system_.reset();
     return clean_;
   }
@@ -311,6 +315,7 @@ private:
     out.node.partition.log = options_.log;
     out.node.partition.tracer = options_.tracer;
     out.node.partition.counters = counters_;
+    out.node.partition.workers = workers_;
     out.ingest_connections = options_.ingest_connections;
     out.query_connections = options_.query_connections;
     out.notify = options_.notify;
@@ -326,6 +331,10 @@ private:
 
   engine_options options_;
   counters_ptr counters_;
+  /// A tenant alone gets as many threads for slow work as there are loops.
+  std::shared_ptr<tenant_workers> workers_ = std::make_shared<tenant_workers>(
+      std::max<std::size_t>(1, options_.loops),
+      std::shared_ptr<throttle_board>{counters_, &counters_->throttled});
   std::vector<targets::dispatcher_ptr> senders_;
   system_config config_{options_.actor_threads};
   std::optional<caf::actor_system> system_;

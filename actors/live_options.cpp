@@ -24,6 +24,8 @@ void apply_live(const live_options& from, partition_options& to) {
   to.timeout = from.timeout;
   to.health = from.health;
   to.tenants->configure({from.tenant_max_in_flight, from.tenant_rate});
+  to.memory->set_limit(from.window.bytes);
+  to.large_memory->set_limit(from.window.bytes);
 }
 
 void apply_live(const live_options& from, node_options& to) {

@@ -292,7 +292,8 @@ std::vector<key> keys_of(config& c) {
        count_field{&c.delivery.window, 1, 1'000'000}, live},
       {"delivery", "window_bytes",
        "Maximum total payload size in the prefetch buffer. Payloads over 1MiB\n"
-       "have as much again.",
+       "have as much again. The same limits apply separately to rendered\n"
+       "templates, formats and batches in flight.",
        size_field{&c.delivery.window_bytes, 1 << 20, std::size_t{64} << 30},
        live},
       {"delivery", "per_endpoint",

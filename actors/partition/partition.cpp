@@ -58,9 +58,9 @@ struct partition_state {
                           intake,  lease,  [this] { pump(); }};
   result_handler results{context,  queues,   gates,   deliveries,
                          outcomes, breakers, streams, intake};
-  large_requests large{context, gates, deliveries, results};
+  slow_requests slow{context, gates, deliveries, results};
   request_sender sender{context,  queues,   gates,   deliveries,
-                        outcomes, breakers, streams, large};
+                        outcomes, breakers, streams, slow};
 };
 
 /// Leaves what is in flight to a successor, so that it is not sent again.
@@ -153,6 +153,7 @@ void partition_state::clock(const clock_list& notices) {
 }
 
 void partition_state::collect() {
+  slow.collect();
   if (results.collect())
     pump();
   else
@@ -194,6 +195,7 @@ void partition_state::tick() {
   const auto& options = context.options;
   enter();
   collect();
+  slow.withdraw_overdue();
   bool moves_on = results.fail_silent();
   moves_on |= intake.end_expired();
   if (restart.entered()) {

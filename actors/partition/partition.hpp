@@ -6,6 +6,7 @@
 #include "actors/protocol.hpp"
 #include "actors/settle/outcome_box.hpp"
 #include "core/health/our_side.hpp"
+#include "core/limits/request_memory.hpp"
 #include "core/limits/tenant_limits.hpp"
 #include "targets/target.hpp"
 
@@ -17,6 +18,10 @@
 #include <functional>
 #include <memory>
 #include <optional>
+
+namespace postrider {
+class tenant_workers;
+}
 
 namespace postrider::tracing {
 class tracer;
@@ -61,6 +66,13 @@ struct partition_options {
   std::shared_ptr<std::atomic<std::uint64_t>> attempts = {};
   std::shared_ptr<tracing::tracer> tracer = {};     ///< null: tracing is off
   std::optional<payload_store_actor> payloads = {}; ///< for large payloads
+  /// These too are shared by all partitions. Without workers, the actor encodes
+  /// slow requests itself.
+  std::shared_ptr<tenant_workers> workers = {};
+  std::shared_ptr<request_memory> memory = std::make_shared<request_memory>();
+  /// The same for large payloads, so that they hold up no others.
+  std::shared_ptr<request_memory> large_memory =
+      std::make_shared<request_memory>();
 };
 
 /// Whom the driver of a partition deals with.

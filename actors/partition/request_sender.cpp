@@ -4,6 +4,7 @@
 #include "actors/partition/refusal.hpp"
 #include "core/failpoint.hpp"
 #include "core/ordering/batch_builder.hpp"
+#include "targets/encoding_cost.hpp"
 #include "targets/format.hpp"
 #include "targets/http/batch.hpp"
 
@@ -43,6 +44,15 @@ tenant_limits::waiter waiter_for(const partition_context& context,
           }};
 }
 
+/// A ticket lives as long as its request, also if this actor does not.
+struct reserving_ticket : attempt_ticket {
+  reserving_ticket(std::shared_ptr<attempt_inbox> to, std::int64_t job,
+                   request_memory::reservation_ptr reserved)
+      : attempt_ticket{std::move(to), job}, memory{std::move(reserved)} {}
+
+  request_memory::reservation_ptr memory;
+};
+
 } // namespace
 
 void request_sender::start(open_attempt& leader, bool alone) {
@@ -69,6 +79,11 @@ void request_sender::start(open_attempt& leader, bool alone) {
   followers found;
   if (!may_send(to, of.used))
     return deliveries_.put_back(leader);
+  auto cost = targets::cost_of(to, *what.event, payload_size(what));
+  request_memory::reservation_ptr memory;
+  if ((batched || cost.memory > request_memory::uncounted)
+      && !reserve_memory(of, leader, cost.memory, memory))
+    return deliveries_.put_back(leader);
   if (batched && !fill_batch(of, leader, alone, found)) {
     deliveries_.put_back(leader);
     return queues_.await_companions(to.id);
@@ -76,10 +91,29 @@ void request_sender::start(open_attempt& leader, bool alone) {
   // Last, because the tenant's rate token cannot be returned.
   if (!enter_tenant(of, leader))
     return deliveries_.put_back(leader);
-  if (batched)
+  slow_requests::encoder encode_batch;
+  if (batched) {
     take_followers(leader, found);
+    leader.batch.bytes = found.bytes;
+    cost = targets::batch_cost(to, found.bytes);
+    memory->resize(cost.memory);
+    encode_batch = batch_encoder(leader);
+  }
 
-  auto request = large ? targets::message{} : encode(leader);
+  if (large || (cost.is_slow() && context_.options.workers)) {
+    auto job = begin_request(of, leader, std::move(memory));
+    return batched ? slow_.send(leader, std::move(job), std::move(encode_batch))
+                   : slow_.send_single(leader, std::move(job));
+  }
+  auto request = batched ? encode_batch() : encode_single(leader);
+  jobs_.push_back(begin_request(of, leader, std::move(memory))
+                      .with(std::move(request), what));
+}
+
+unencoded_job
+request_sender::begin_request(endpoint_gate& of, open_attempt& leader,
+                              request_memory::reservation_ptr memory) {
+  const auto& to = *leader.what.to;
   deliveries_.start(leader, members_, context_.now());
   leader.concurrency = ++of.running;
   leader.probe = of.word.circuit_open;
@@ -88,16 +122,16 @@ void request_sender::start(open_attempt& leader, bool alone) {
   const auto& options = context_.options;
   if (options.attempts)
     options.attempts->fetch_add(members_.size(), std::memory_order_relaxed);
-  http_job job{
-      {std::move(request), what.to,
-       to.connect_timeout.count() > 0 ? to.connect_timeout
-                                      : options.connect_timeout,
-       context_.timeout_of(to), options.begin_before, options.abort_after},
-      std::make_shared<attempt_ticket>(deliveries_.inbox(), leader.ticket)};
-  if (large)
-    large_.send(leader, std::move(job));
-  else
-    jobs_.push_back(std::move(job));
+  return {{{{},
+            leader.what.to,
+            to.connect_timeout.count() > 0 ? to.connect_timeout
+                                           : options.connect_timeout,
+            context_.timeout_of(to),
+            options.begin_before,
+            options.abort_after},
+           std::make_shared<reserving_ticket>(deliveries_.inbox(),
+                                              leader.ticket, memory)},
+          std::move(memory)};
 }
 
 void request_sender::flush() {
@@ -155,6 +189,7 @@ bool request_sender::fill_batch(endpoint_gate& of, open_attempt& leader,
         return batch_fit::yes;
       });
   context_.handling = leader.what.row.id;
+  found.bytes = batch.bytes();
   if (const auto until = batch.wait_until();
       until && *until > context_.now() && !found.places.keeps_others_waiting)
     return wait(*until - context_.now());
@@ -173,6 +208,26 @@ void request_sender::take_followers(open_attempt& leader,
     outcomes_.unsent(open->what, end);
     deliveries_.release(*open);
   }
+}
+
+bool request_sender::reserve_memory(endpoint_gate& of,
+                                    const open_attempt& leader,
+                                    std::size_t size,
+                                    request_memory::reservation_ptr& out) {
+  const auto& options = context_.options;
+  const auto& tenant = of.to->tenant;
+  if (!of.seat)
+    of.seat = waiter_for(context_, tenant);
+  auto& from =
+      has_large_payload(leader.what) ? *options.large_memory : *options.memory;
+  out = from.reserve(tenant, size, *of.seat);
+  if (out)
+    return true;
+  options.counters->throttled.note(tenant, shared_resource::delivery_memory);
+  of.delayed_by = bottleneck::tenant_limit;
+  ++options.counters->deferred;
+  gates_.wait_for_tenant(of.to->id);
+  return false;
 }
 
 bool request_sender::enter_tenant(endpoint_gate& of, open_attempt& leader) {
@@ -196,25 +251,17 @@ bool request_sender::enter_tenant(endpoint_gate& of, open_attempt& leader) {
   return false;
 }
 
-/// Also starts the spans, whose context the receiver gets.
-targets::message request_sender::encode(open_attempt& leader) {
-  const auto& to = *leader.what.to;
-  const auto began = steady_clock::now();
-  auto request =
-      targets::is_batched(to) ? encode_members(leader) : encode_single(leader);
-  auto& meters = context_.meters();
-  meters.signing.observe(steady_clock::now() - began);
-  meters.signed_v1.add(to.keys.size());
-  return request;
-}
-
+/// Also starts the span, whose context the receiver gets.
 targets::message request_sender::encode_single(open_attempt& open) {
   const auto& options = context_.options;
   const auto& what = open.what;
   POSTRIDER_FAILPOINT("partition.begin." + what.event->type);
   const auto encode_event = [&](const event_content& event) {
-    return targets::target_of(*what.to).encode(
-        {*what.to, what.row, options.around.wall_clock()}, event, options.wire);
+    return metered_signing(context_.meters(), *what.to, [&] {
+      return targets::target_of(*what.to).encode(
+          {*what.to, what.row, options.around.wall_clock()}, event,
+          options.wire);
+    });
   };
   if (options.tracer)
     if (auto parent = start_span(*options.tracer, open); !parent.empty()) {
@@ -225,31 +272,35 @@ targets::message request_sender::encode_single(open_attempt& open) {
   return encode_event(*what.event);
 }
 
-targets::message request_sender::encode_members(open_attempt& leader) {
+/// Takes the members' items and starts their spans. The result can run on any
+/// thread.
+slow_requests::encoder request_sender::batch_encoder(open_attempt& leader) {
   const auto& options = context_.options;
   // This order also gives a retried batch the same body, and so the same id.
   std::ranges::sort(members_, {}, [](const open_attempt* open) {
     return open->what.row.position();
   });
-  std::vector<std::string_view> items;
+  std::vector<std::string> items;
   items.reserve(members_.size());
-  for (const auto* open : members_)
-    items.emplace_back(open->batch.item);
-  auto request =
-      targets::encode_batch({*leader.what.to, members_.front()->what.row,
-                             options.around.wall_clock()},
-                            items, options.wire);
-  // Only in a header: a retry must have the same body.
-  if (options.tracer)
-    if (const auto first = start_spans(*options.tracer, members_);
-        !first.empty())
-      request.headers.add("traceparent", first);
-  leader.batch.bytes = request.body->size();
   for (auto* open : members_) {
-    std::string{}.swap(open->batch.item);
+    items.push_back(std::exchange(open->batch.item, {}));
     leader.batch.members.push_back(open->what.row.id);
   }
-  return request;
+  return
+      [items = std::move(items), to = leader.what.to,
+       first = members_.front()->what.row, wire = options.wire,
+       now = options.around.wall_clock(), counters = options.counters,
+       parent = options.tracer ? start_spans(*options.tracer, members_) : ""] {
+        const std::vector<std::string_view> views(items.begin(), items.end());
+        auto request = metered_signing(
+            counters->meters.partition_of(first.partition), *to, [&] {
+              return targets::encode_batch({*to, first, now}, views, wire);
+            });
+        // Only in a header: a retry must have the same body.
+        if (!parent.empty())
+          request.headers.add("traceparent", parent);
+        return request;
+      };
 }
 
 } // namespace postrider::actors

@@ -10,8 +10,11 @@
 namespace postrider::templates {
 
 /// The limit of a rendered body. Form encoding can triple a payload.
+inline std::size_t max_output_bytes(std::size_t payload_size) {
+  return (std::size_t{1} << 20U) + 3 * payload_size;
+}
 inline std::size_t max_output_bytes(const event_content& event) {
-  return (std::size_t{1} << 20U) + 3 * event.payload->size();
+  return max_output_bytes(event.payload->size());
 }
 
 /// Fills in placeholders for one attempt. After an error it reads no more

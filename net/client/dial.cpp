@@ -245,6 +245,9 @@ void dial::wait_for(tcp_socket::wait_type what) {
 void dial::tick(steady::time_point now) {
   if (const auto second = fallback_)
     second->tick(now);
+  if (phase_ == phase::computing && now - queued_at_ >= max_queued
+      && withdraw_step())
+    return fail(attempt_error::cancelled, "too many TLS handshakes are queued");
   if (now >= deadline_) {
     switch (phase_) {
     case phase::resolving:
@@ -256,6 +259,7 @@ void dial::tick(steady::time_point now) {
     case phase::handshaking:
     case phase::falling_back:
       return fail(attempt_error::tls_failure, "TLS handshake timed out");
+    case phase::computing:
     case phase::over:
       return;
     }
@@ -269,7 +273,7 @@ void dial::tick(steady::time_point now) {
 
 void dial::extend_deadline(steady::duration by) {
   deadline_ += by;
-  if (phase_ == phase::handshaking)
+  if (phase_ == phase::handshaking || phase_ == phase::computing)
     next_at_ += by;
   if (fallback_)
     fallback_->deadline_ += by;
@@ -278,6 +282,7 @@ void dial::extend_deadline(steady::duration by) {
 void dial::cancel() {
   if (const auto second = std::exchange(fallback_, nullptr))
     second->cancel();
+  withdraw_step();
   phase_ = phase::over;
   done_ = nullptr;
   candidates_.clear();
@@ -302,6 +307,7 @@ void dial::fail(attempt_error error, std::string detail) {
 void dial::finish() {
   if (const auto second = std::exchange(fallback_, nullptr))
     second->cancel();
+  withdraw_step();
   phase_ = phase::over;
   candidates_.clear();
   if (result_.link)

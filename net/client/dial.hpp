@@ -2,6 +2,7 @@
 
 #include "core/attempt.hpp"
 #include "core/http/address.hpp"
+#include "core/limits/tenant_workers.hpp"
 #include "net/client/dns/resolver.hpp"
 #include "net/client/transport.hpp"
 #include "net/client/tunnel.hpp"
@@ -25,6 +26,7 @@ struct dial_tools {
   resolver& names;
   http_client_settings settings;
   http_client_meters& meters;
+  tenant_workers& workers;
 };
 
 struct dial_result {
@@ -43,9 +45,18 @@ struct dial_result {
 /// addresses. If a handshake that offered a session fails, or takes half of the
 /// time left, a second connection tries without one. Lives on the loop's
 /// thread.
+///
+/// The peer and our key decide what a step of the handshake costs, so each runs
+/// on the tenants' workers. That time is not the peer's: it extends the
+/// deadline, by up to `max_excused`. If a step has not started after
+/// `max_queued`, the dial ends as `cancelled`.
 class dial : public std::enable_shared_from_this<dial> {
 public:
   using callback = std::function<void(dial_result)>;
+
+  static constexpr std::chrono::seconds max_queued{3};
+  /// Below the time that a partition waits for a result past its timeout.
+  static constexpr std::chrono::seconds max_excused{8};
 
   /// `done` is called once, never from within `start`, unless `cancel` was
   /// called before.
@@ -58,6 +69,8 @@ public:
   void tick(steady::time_point now);
   void extend_deadline(steady::duration by);
   void cancel();
+  /// By how much the workers have extended the deadline.
+  steady::duration time_excused() const { return excused_; }
   /// What it goes by from its first to its last step.
   const http_client_settings& settings() const { return tools_.settings; }
 
@@ -68,6 +81,7 @@ private:
     connecting,
     tunnelling,
     handshaking,
+    computing, ///< a step of the handshake
     falling_back,
     over
   };
@@ -93,6 +107,9 @@ private:
   void reached();
   void begin_tls();
   void shake();
+  void compute_step() noexcept;
+  void step_computed();
+  bool withdraw_step();
   void dial_without_session();
   void fell_back(dial_result result);
   void wait_for(tcp_socket::wait_type what);
@@ -121,6 +138,15 @@ private:
   std::deque<ip_address> judged_;    ///< what it is to be asked for
   std::optional<tunnel> tunnel_;
   dial_result result_;
+  tenant_workers::rank rank_ = 0;
+  steady::time_point queued_at_;
+  steady::duration excused_{};
+  /// The workers' from `shake` until `step_computed` or `withdraw_step`.
+  struct {
+    std::optional<transport> link;
+    transport::state state = transport::state::failed;
+    tls_fault fault;
+  } step_;
 };
 
 } // namespace postrider::net::client

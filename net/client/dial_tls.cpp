@@ -3,6 +3,10 @@
 #include "net/client/dial.hpp"
 #include "net/client/settings.hpp"
 
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/post.hpp>
+
+#include <algorithm>
 #include <utility>
 
 namespace postrider::net::client {
@@ -16,13 +20,65 @@ void dial::begin_tls() {
   offered_session_ = offered_session(tls.get());
   const auto now = steady::now();
   next_at_ = now + (deadline_ - now) / 2;
-  phase_ = phase::handshaking;
+  rank_ = tools_.workers.next_rank();
   result_.link->secure(std::move(tls));
   shake();
 }
 
 void dial::shake() {
-  switch (result_.link->handshake()) {
+  phase_ = phase::computing;
+  queued_at_ = steady::now();
+  step_.link.emplace(std::move(*result_.link));
+  result_.link.reset();
+  // The loop outlasts the step, and the dial is released only on the loop.
+  auto job = [self = shared_from_this(),
+              running = boost::asio::make_work_guard(tools_.io)]() mutable {
+    self->compute_step();
+    auto& io = self->tools_.io;
+    boost::asio::post(io,
+                      [self = std::move(self), running = std::move(running)] {
+                        self->step_computed();
+                      });
+  };
+  if (tools_.workers.submit(peer_.tenant, rank_, std::move(job)))
+    return;
+  step_.link.reset();
+  fail(attempt_error::local_resources, "cannot start a thread");
+}
+
+/// On a worker's thread, which alone has OpenSSL's reason for a failure.
+void dial::compute_step() noexcept {
+  try {
+    step_.state = step_.link->handshake();
+    if (step_.state == transport::state::failed
+        || step_.state == transport::state::end)
+      step_.fault = step_.link->fault();
+  } catch (const std::bad_alloc&) {
+    step_.state = transport::state::failed;
+  }
+}
+
+/// False if a step is running. Its socket is then closed when it ends.
+bool dial::withdraw_step() {
+  if (phase_ != phase::computing
+      || !tools_.workers.withdraw(peer_.tenant, rank_))
+    return false;
+  step_.link.reset();
+  return true;
+}
+
+void dial::step_computed() {
+  if (phase_ != phase::computing)
+    return step_.link.reset();
+  result_.link.emplace(std::move(*step_.link));
+  step_.link.reset();
+  const auto excused =
+      std::min(steady::now() - queued_at_, max_excused - excused_);
+  excused_ += excused;
+  deadline_ += excused;
+  next_at_ += excused;
+  phase_ = phase::handshaking;
+  switch (step_.state) {
   case transport::state::done:
     result_.tls = lap(tools_.meters.tls);
     (result_.link->resumed() ? tools_.meters.tls_resumed
@@ -36,7 +92,7 @@ void dial::shake() {
   default:
     break;
   }
-  const auto fault = result_.link->fault();
+  const auto& fault = step_.fault;
   if (fault.certificate)
     return fail(attempt_error::tls_certificate, fault.what);
   if (offered_session_)
@@ -60,17 +116,19 @@ void dial::dial_without_session() {
       peer_);
   fallback_->direct_ = direct_;
   fallback_->may_resume_ = false;
+  fallback_->excused_ = excused_;
   fallback_->start();
 }
 
 void dial::fell_back(dial_result result) {
-  fallback_.reset();
+  const auto excused = std::exchange(fallback_, nullptr)->excused_;
   if (!result.link) {
     if (phase_ == phase::falling_back)
       fail(result.error, std::move(result.detail));
     return;
   }
   result.link->suspend_resumption();
+  excused_ = std::max(excused_, excused);
   result_.link.emplace(std::move(*result.link));
   result_.tls = std::chrono::duration_cast<std::chrono::milliseconds>(
       steady::now() - lap_from_);

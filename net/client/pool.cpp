@@ -33,6 +33,7 @@ pool::pool(boost::asio::io_context& io, http_client_settings settings,
            std::shared_ptr<http_client_meters> meters)
     : io_{io},
       settings_{std::move(settings)},
+      workers_{settings_->workers},
       meters_{std::move(meters)},
       names_{io, settings_->options.names, *meters_,
              settings_->options.search_domains},
@@ -114,8 +115,9 @@ pool::open_stream(const url& where, std::shared_ptr<const endpoint_extras> as,
   if (stopped_)
     return nullptr;
   keep_time();
-  return streams_.open({io_, names_, settings_, *meters_}, where, std::move(as),
-                       steady::now() + timeout, std::move(handler));
+  return streams_.open({io_, names_, settings_, *meters_, *workers_}, where,
+                       std::move(as), steady::now() + timeout,
+                       std::move(handler));
 }
 
 void pool::begin_dial(exchange_ptr work) {
@@ -124,7 +126,7 @@ void pool::begin_dial(exchange_ptr work) {
       std::min(work->deadline, steady::now() + request.connect_timeout);
   const auto which = dials_.insert(dials_.end(), dialling{});
   which->connecting = std::make_shared<dial>(
-      dial_tools{io_, names_, settings_, *meters_}, request.target,
+      dial_tools{io_, names_, settings_, *meters_, *workers_}, request.target,
       request.extras, deadline,
       [this, which](dial_result result) { dialled(which, std::move(result)); },
       dial_peer{request.tenant, request.http2});
@@ -148,6 +150,7 @@ void pool::dialled(dial_position which, dial_result result) {
   discount_stall(steady::now());
   // The dial is in the middle of this call and must outlive it.
   auto done = take_dial(which);
+  done.work->deadline += done.connecting->time_excused();
   done.work->timings.dns = result.dns;
   done.work->timings.connect = result.connect;
   done.work->timings.tls = result.tls;

@@ -129,6 +129,7 @@ private:
 
   boost::asio::io_context& io_;
   http_client_settings settings_;
+  const std::shared_ptr<tenant_workers> workers_;
   const std::shared_ptr<http_client_meters> meters_;
   resolver names_;
   std::vector<char> scratch_;

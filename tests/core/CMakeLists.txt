@@ -56,7 +56,9 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     retry/spread_test.cpp
     supervision/suspects_test.cpp
     limits/cluster_shares_test.cpp
+    limits/request_memory_test.cpp
     limits/tenant_limits_test.cpp
+    limits/tenant_workers_test.cpp
     limits/token_bucket_test.cpp
     http/url_agreement_test.cpp
     http/url_test.cpp

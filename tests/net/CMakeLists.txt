@@ -9,7 +9,7 @@ postrider_test(net_client_test UNITE LABEL unit SHARDS 4
     http_client_shortage_test.cpp
     http_client_test.cpp
     http_client_tls_test.cpp response_reader_test.cpp tls_resumption_test.cpp
-    idle_tls_limit_test.cpp
+    idle_tls_limit_test.cpp tls_workers_test.cpp
   LIBRARIES postrider_net postrider_test_support)
 # Left out: tests of bytes that frames cannot carry, of a receiver without TLS,
 # or of as many connections as requests.

@@ -110,12 +110,29 @@ int on_new_session(SSL* tls, SSL_SESSION* session) noexcept {
   return 0; // no reference is kept
 }
 
+// Tickets, key updates and warnings are processed on the loop, and `SSL_read`
+// does not return while they keep coming. Each takes two or three steps.
+constexpr int max_late_steps = 256;
+
+void on_protocol_step(const SSL* tls, int where, int) noexcept {
+  auto& state = state_of(tls);
+  if (state.established)
+    ++state.late_steps;
+  else
+    state.established = (where & SSL_CB_HANDSHAKE_DONE) != 0;
+}
+
 long on_socket_call(BIO* socket, int call, const char*, std::size_t wanted, int,
                     long, int result, std::size_t* got) noexcept {
-  if (call == (BIO_CB_READ | BIO_CB_RETURN))
-    reinterpret_cast<tls_state*>(BIO_get_callback_arg(socket))->socket_empty =
-        result > 0 ? *got < wanted : BIO_should_retry(socket) != 0;
-  return result;
+  if (call != (BIO_CB_READ | BIO_CB_RETURN))
+    return result;
+  auto& state = *reinterpret_cast<tls_state*>(BIO_get_callback_arg(socket));
+  state.socket_empty =
+      result > 0 ? *got < wanted : BIO_should_retry(socket) != 0;
+  if (state.late_steps <= max_late_steps)
+    return result;
+  BIO_clear_retry_flags(socket);
+  return -1;
 }
 
 std::string session_key(const url& where, const std::string& tenant,
@@ -149,6 +166,7 @@ tls_context::tls_context(const std::string& ca_file)
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_CLIENT
                                               | SSL_SESS_CACHE_NO_INTERNAL);
   SSL_CTX_sess_set_new_cb(context, on_new_session);
+  SSL_CTX_set_info_callback(context, on_protocol_step);
   SSL_CTX_set_cert_cb(context, on_certificate_request, nullptr);
   SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION);
   // One system call for all records that have arrived, not two for each.

@@ -15,6 +15,8 @@ struct tls_state {
   std::optional<tls_resumption> resumption;
   std::shared_ptr<const client_identity> identity;
   std::shared_ptr<const void> counted; ///< see `tls_context::open_connections`
+  int late_steps = 0;                  ///< of the protocol, after the handshake
+  bool established = false;
   bool identity_unusable = false;
   bool socket_empty = false; ///< the last read from it took all there was
 };
