@@ -15,6 +15,7 @@ void apply_live(const live_options& from, reader_options& to) {
   to.window = from.window;
   to.poll_min = from.poll_min;
   to.poll_max = from.poll_max;
+  to.paused_max = from.paused_max;
 }
 
 void apply_live(const live_options& from, partition_options& to) {

@@ -30,6 +30,7 @@ struct live_options {
   std::chrono::milliseconds timeout{15'000};
   /// The policy called `default`.
   health_policy health = *find_health_policy("default");
+  int paused_max = 1'000'000; ///< held deliveries per paused endpoint
   /// For tenants that name none themselves, on this node.
   int tenant_max_in_flight = 1000;
   double tenant_rate = 0; ///< attempts a second; 0: no limit

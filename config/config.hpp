@@ -97,6 +97,7 @@ struct health_config {
   milliseconds max_suspended{std::chrono::hours{7 * 24}};
   std::string on_suspended = "hold"; ///< hold | shed
   std::size_t held_max = 1'000'000;
+  std::size_t paused_max = 1'000'000;
   std::size_t ramp_start = 10;
 };
 

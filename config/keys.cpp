@@ -373,6 +373,10 @@ std::vector<key> keys_of(config& c) {
        "Maximum held deliveries per endpoint; beyond it the oldest are\n"
        "cancelled.",
        count_field{&c.health.held_max, 1, 1'000'000'000}, live},
+      {"health", "paused_max",
+       "Maximum held deliveries per paused endpoint whose circuit is closed;\n"
+       "beyond it the oldest are cancelled.",
+       count_field{&c.health.paused_max, 1, 1'000'000'000}, live},
       {"health", "ramp_start",
        "Lowest starting rate, in requests per second, after a recovery or a\n"
        "429. The rate doubles each second.",

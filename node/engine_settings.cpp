@@ -105,6 +105,7 @@ actors::live_options live_options(const config::config& from) {
   out.connect_timeout = from.http.connect_timeout;
   out.timeout = from.http.timeout;
   out.health = make_policy(from.health);
+  out.paused_max = static_cast<int>(from.health.paused_max);
   out.tenant_max_in_flight = static_cast<int>(from.limits.tenant_max_in_flight);
   out.tenant_rate = from.limits.tenant_rate;
   out.ingest_batch = from.ingest.batch_max;

@@ -29,6 +29,7 @@ struct reader_options {
   std::chrono::milliseconds doubt_every{1'000};
   /// At most so many rows in one statement.
   int most = 500;
+  int paused_max = 1'000'000; ///< held deliveries per paused endpoint
   /// Other nodes have others, so that they don't ask together.
   std::uint32_t seed = 1;
   std::shared_ptr<store::history_watch> history =

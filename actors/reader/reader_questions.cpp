@@ -390,6 +390,7 @@ void reader_state::search_endings() {
   auto search = endings.begin_search(partitions, cache.version(), now());
   if (!search)
     return;
+  search->paused_max = options.paused_max;
   self->request(*options.health, patience, atom::sweep_v, *std::move(search))
       .then(
           [this](const store::found_endings& got) {

@@ -25,7 +25,7 @@ constexpr pg::statement find_overdue{
 constexpr pg::statement find_cancelled{"find_cancelled", R"(
 select * from postrider.cancelled_deliveries($1::int8, $2::int8, $3::int4))"};
 constexpr pg::statement find_surplus{"find_surplus", R"(
-select * from postrider.surplus_deliveries($1::int2[], $2::int4))"};
+select * from postrider.surplus_deliveries($1::int2[], $2::int4, $3::int4))"};
 
 void add_endings(const pg::rows& from, found_endings& to,
                  bool is_surplus = false) {
@@ -101,8 +101,9 @@ void ending_finder::add_surplus(const ending_search& search,
   if (began < surplus_at_)
     return;
   auto partitions = array_of(search.partitions);
-  const auto found =
-      link_.run(find_surplus, pg::params{}.add(partitions).int4(chunk));
+  const auto found = link_.run(
+      find_surplus,
+      pg::params{}.add(partitions).int4(chunk).int4(search.paused_max));
   add_endings(found, out, true);
   if (found.size() < chunk)
     surplus_at_ =

@@ -29,6 +29,7 @@ struct ending_search {
   std::int64_t endpoints_version = 0; ///< the latest that it has seen
   /// Disabled or deleted endpoints for which it has read a delivery.
   std::vector<std::int64_t> stopped;
+  int paused_max = 1'000'000; ///< held deliveries per paused endpoint
 };
 
 struct found_endings {

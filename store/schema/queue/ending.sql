@@ -210,11 +210,15 @@ set jit = off as $$
 $$;
 
 -- Held deliveries that are past their deadline or beyond their endpoint's
--- `held_max`, among each endpoint's `most` oldest. Stops at the endpoint that
--- brings the total to `most`. Null `partitions` means all. An endpoint with
--- unlimited attempts has no `held_max`.
+-- limit, among each endpoint's `most` oldest. Stops at the endpoint that brings
+-- the total to `most`. Null `partitions` means all.
+--
+-- The limit is `paused_max` while only a pause holds them, and otherwise
+-- `held_max`. At its default, `paused_max` leaves the stored `held_max` in
+-- effect, which is a million too until the circuit has opened. An endpoint with
+-- unlimited attempts has no limit.
 create or replace function postrider.surplus_deliveries(
-  partitions smallint[], most int)
+  partitions smallint[], most int, paused_max int)
 returns table (home smallint, id bigint, reason text)
 language plpgsql
 set search_path = postrider, pg_temp
@@ -231,7 +235,12 @@ declare
 begin
   for one in
     select h.endpoint,
-           (select h.held_max from endpoint as e
+           (select case when h.state <> 'healthy' or paused_max = 1000000
+                        then h.held_max
+                        when h.paused then paused_max
+                        -- Resumed or enabled: either limit may have applied.
+                        else greatest(h.held_max, paused_max) end
+            from endpoint as e
             where e.id = h.endpoint
               and e.retry not like '%attempts=unlimited%') as held_max
     from endpoint_health as h

@@ -146,6 +146,28 @@ TEST_F(Endings, HeldDeliveriesEndAtTheirDeadlineAndBeyondTheLimit) {
             "1 cancelled evicted, 2 cancelled evicted, 4 failed expired");
 }
 
+TEST_F(Endings, ThePausedLimitAppliesWhileOnlyAPauseHoldsDeliveries) {
+  add(6, held);
+  operate("pause");
+  db("update postrider.endpoint_health set held_max = 4");
+  const auto surplus = [&](int paused_max) {
+    return db.one(fmt::format(
+        "select count(*) from postrider.surplus_deliveries(null, 10, {})",
+        paused_max));
+  };
+  EXPECT_EQ(surplus(1), "5");
+  EXPECT_EQ(surplus(5), "1");
+  EXPECT_EQ(surplus(1'000'000), "2");
+  operate("resume");
+  EXPECT_EQ(surplus(1), "2");
+  EXPECT_EQ(surplus(5), "1");
+  operate("pause");
+  db("update postrider.endpoint_health "
+     "set state = 'degraded', trial_at = now()");
+  EXPECT_EQ(surplus(1), "2");
+  EXPECT_EQ(surplus(5), "2");
+}
+
 TEST_F(Endings, HeldDeliveriesOfASheddingEndpointExpire) {
   add(2, held);
   operate("pause");
