@@ -9,8 +9,9 @@ namespace postrider::api {
 /// while that is not there yet, 422 when another call came with the key. For
 /// 24 h; what ended with 429 or 5xx may be tried again.
 ///
-/// Every POST with such a key goes this way but that of one event, whose key is
-/// kept in the transaction of the event itself.
+/// Routes that set `deduplicates` do not go this way: that of one event, whose
+/// key is kept in the event's transaction, and those that read a payload.
+/// Erasure cannot find a stored response, so none may show a stored payload.
 void make_once(call_ptr request, void (*then)(call_ptr));
 
 /// Answers a call that `make_once` has let through.

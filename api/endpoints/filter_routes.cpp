@@ -97,7 +97,7 @@ std::vector<route> filter_routes() {
            .id = "match_event",
            .summary = "Try a filter on a stored event",
            .about = "Nothing is stored or sent. An endpoint's `types` are not "
-                    "checked.",
+                    "checked. Idempotency-Key is ignored.",
            .query = {{"tenant", an_own_id,
                       "If set, `{id}` may also be a client-assigned event id "
                       "in this tenant."}},
@@ -106,7 +106,9 @@ std::vector<route> filter_routes() {
            .answer = &match_result,
            .refusals = {{409, "not_due"},
                         {410, "payload_erased"},
-                        {410, "payload_expired"}}}},
+                        {410, "payload_expired"}},
+           // A stored response would outlive the payload's erasure.
+           .deduplicates = true}},
   };
 }
 

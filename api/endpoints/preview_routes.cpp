@@ -157,14 +157,17 @@ std::vector<route> preview_routes() {
            .id = "preview_event",
            .summary = "Render the request for a stored event",
            .about = "Nothing is stored or sent. The delivery id and the "
-                    "sequence numbers are examples.",
+                    "sequence numbers are examples. Idempotency-Key is "
+                    "ignored.",
            .query = {{"tenant", an_own_id,
                       "If set, `{id}` may also be a client-assigned event id "
                       "in this tenant."}},
            .body = &preview_body,
            .example = R"({"template":{"body":{"text":"New ${type}"}}})",
            .answer = &preview_result,
-           .refusals = {{410, "payload_erased"}, {410, "payload_expired"}}}},
+           .refusals = {{410, "payload_erased"}, {410, "payload_expired"}},
+           // A stored response would outlive the payload's erasure.
+           .deduplicates = true}},
   };
 }
 
