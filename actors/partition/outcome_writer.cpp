@@ -1,7 +1,6 @@
 #include "actors/partition/outcome_writer.hpp"
 
 #include "actors/partition/attempt_log.hpp"
-#include "core/crypto/redaction.hpp"
 #include "core/ordering/stream_rules.hpp"
 #include "core/public_id.hpp"
 
@@ -22,8 +21,6 @@ void outcome_writer::attempted(const open_attempt& open,
   if (plan.state != delivery_state::succeeded) {
     // Without a response, the column holds the explanation of the error.
     out.response = result.status ? result.body_excerpt : result.detail;
-    for (const auto& secret : open.what.to->hidden)
-      redact(out.response, secret);
   }
   put(std::move(out));
 }

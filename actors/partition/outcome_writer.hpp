@@ -14,6 +14,7 @@ public:
                  const stream_outages& outages)
       : context_{context}, restart_{restart}, outages_{outages} {}
 
+  /// Secrets in `result` must have been masked.
   void attempted(const open_attempt& open, const settlement_plan& plan,
                  const attempt_result& result);
   /// Ends or holds a delivery without using an attempt.

@@ -1,6 +1,7 @@
 #include "actors/partition/result_handler.hpp"
 
 #include "actors/partition/attempt_spans.hpp"
+#include "core/http/echoed_secrets.hpp"
 #include "core/ordering/withdrawal.hpp"
 #include "core/public_id.hpp"
 #include "core/retry/delivery_rules.hpp"
@@ -217,6 +218,12 @@ void result_handler::record(endpoint_gate& of, open_attempt& leader,
            return is_erased(latest, open->what.row.id);
          }))
     result.body_excerpt.clear();
+  if (plans_.front().state != delivery_state::succeeded) {
+    std::vector<event_ptr> events;
+    for (const auto* open : members_)
+      events.push_back(open->what.event);
+    mask_echoed_secrets(result, *leader.what.to, events);
+  }
   // The target's measurement, if any: a busy actor hears of a result late. A
   // batch has one duration, by which an erasure finds its attempts.
   if (result.timings.total.count() == 0)

@@ -5,7 +5,7 @@
 #include "api/events/event_body.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
-#include "core/crypto/redaction.hpp"
+#include "core/http/echoed_secrets.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "targets/http/wire.hpp"
 
@@ -39,6 +39,8 @@ void write_result(json_writer& out, const sample_request& sent,
   const auto judged =
       targets::target_of(*sent.to).classify({*sent.to, sent.row, {}}, result);
   const bool arrived = judged.what == classification::action::succeed;
+  auto shown = result;
+  mask_echoed_secrets(shown, *sent.to, {&sent.event, 1});
   out.begin_object();
   out.key("endpoint").string(endpoint_public_id(sent.to->public_id));
   out.key("event").string(event_public_id(sent.event->id));
@@ -48,7 +50,7 @@ void write_result(json_writer& out, const sample_request& sent,
   out.key("status_code");
   result.status ? out.number(*result.status) : out.null();
   out.text_if("error", to_string(result.error));
-  out.text_if("detail", result.detail);
+  out.text_if("detail", shown.detail);
   if (!arrived)
     out.key("would_retry").boolean(is_retried(judged, sent.to->retry));
   out.key("duration_ms").number(result.timings.total.count());
@@ -59,10 +61,7 @@ void write_result(json_writer& out, const sample_request& sent,
   out.key("first_byte").number(result.timings.first_byte.count());
   out.end_object();
   out.key("response").begin_object();
-  auto excerpt = result.body_excerpt;
-  for (const auto& secret : sent.to->hidden)
-    redact(excerpt, secret);
-  out.key("body_excerpt").string(excerpt);
+  out.key("body_excerpt").string(shown.body_excerpt);
   out.end_object().end_object();
 }
 

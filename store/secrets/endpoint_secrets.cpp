@@ -1,5 +1,6 @@
 #include "store/secrets/endpoint_secrets.hpp"
 
+#include "core/crypto/redaction.hpp"
 #include "core/crypto/stored_identity.hpp"
 #include "core/http/header_names.hpp"
 #include "core/http/receiver_auth.hpp"
@@ -109,11 +110,9 @@ void endpoint_secrets::add_opened(std::string_view kind, std::string bytes,
   }
 }
 
-/// Also without what stands before it, as in `Bearer …`.
 void endpoint_secrets::hide(const std::string& value) {
-  of_->hidden.push_back(value.substr(value.rfind(' ') + 1));
-  if (of_->hidden.back().size() < value.size())
-    of_->hidden.push_back(value);
+  for (const auto part : secret_parts(value))
+    of_->hidden.emplace_back(part);
 }
 
 bool endpoint_secrets::fill_in_headers() {

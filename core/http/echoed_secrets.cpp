@@ -1,0 +1,45 @@
+#include "core/http/echoed_secrets.hpp"
+
+#include "core/crypto/redaction.hpp"
+#include "core/http/header_names.hpp"
+
+#include <algorithm>
+#include <iterator>
+
+namespace postrider {
+
+namespace {
+
+// Some portal links may see no custom header. A shorter value, such as
+// `production`, is more likely an ordinary word of the response.
+constexpr std::size_t shortest_custom_value = 16;
+
+} // namespace
+
+void mask_echoed_secrets(attempt_result& result, const endpoint& to,
+                         std::span<const event_ptr> events) {
+  if (result.body_excerpt.empty() && result.detail.empty())
+    return;
+  std::vector<std::string> keys;
+  for (const auto& key : to.keys)
+    keys.push_back(key.text());
+  std::vector<std::string_view> secrets{to.hidden.begin(), to.hidden.end()};
+  for (const std::string_view key : keys) {
+    secrets.push_back(key);
+    if (constexpr std::string_view prefix = "whsec_"; key.starts_with(prefix))
+      secrets.push_back(key.substr(prefix.size()));
+  }
+  for (const auto& field : to.headers)
+    if (field.value.size() >= shortest_custom_value)
+      secrets.push_back(field.value);
+  for (const auto& event : events)
+    if (event)
+      for (const auto& field : event->headers)
+        if (is_secret_header(field.name))
+          std::ranges::copy(secret_parts(field.value),
+                            std::back_inserter(secrets));
+  redact(result.body_excerpt, secrets);
+  redact(result.detail, std::move(secrets));
+}
+
+} // namespace postrider
