@@ -1,5 +1,6 @@
 #include "cli/options.hpp"
 
+#include "cli/client/printable.hpp"
 #include "config/advice.hpp"
 #include "config/load.hpp"
 #include "config/nearest.hpp"
@@ -119,7 +120,7 @@ void print_warning(const std::string& what) {
 }
 
 void complain(const std::string& what) {
-  fmt::print(stderr, "postrider: {}\n", what);
+  fmt::print(stderr, "postrider: {}\n", text_for(stderr, what));
 }
 
 } // namespace postrider::app

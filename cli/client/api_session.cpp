@@ -3,6 +3,7 @@
 #include "api/api_client.hpp"
 #include "cli/client/json_text.hpp"
 #include "cli/client/node_settings.hpp"
+#include "cli/client/printable.hpp"
 #include "cli/client/problem_text.hpp"
 #include "cli/options.hpp"
 #include "config/secret.hpp"
@@ -129,6 +130,7 @@ api_answer api_session::ask(std::string_view method, const std::string& path,
 
   if (answer.status < 300 && !is_json_object(answer.body))
     throw unexpected_response(answer.status, answer.body);
+  answer.body = json_for_stdout(std::move(answer.body));
   return answer;
 }
 

@@ -1,6 +1,7 @@
 #include "cli/client/confirm.hpp"
 
 #include "cli/client/failure.hpp"
+#include "cli/client/printable.hpp"
 #include "core/text/text_decoder.hpp"
 
 #include <fmt/format.h>
@@ -25,7 +26,7 @@ void confirm(const client_options& options, const std::string& what,
   const bool terminal = ::isatty(STDIN_FILENO) == 1
                         && ::isatty(STDERR_FILENO) == 1 && !options.no_input;
   if (terminal && !options.yes) {
-    fmt::print(stderr, "{}? [y/N] ", what);
+    fmt::print(stderr, "{}? [y/N] ", printable(what, true));
     std::fflush(stderr);
     std::string answer;
     std::getline(std::cin, answer);

@@ -1,5 +1,6 @@
 #include "cli/client/output.hpp"
 
+#include "cli/client/failure.hpp"
 #include "cli/client/printable.hpp"
 #include "core/json/json_text.hpp"
 
@@ -103,6 +104,18 @@ std::string tinted(std::string_view word, bool colour) {
   return std::string{word};
 }
 
+void print_bytes(const client_options& options, const std::string& bytes) {
+  const auto shown = text_for(stdout, bytes);
+  if (std::fwrite(shown.data(), 1, shown.size(), stdout) != shown.size()
+      || std::fflush(stdout) != 0)
+    throw failure{exit_failed, "cannot write to standard output"};
+  if (shown != bytes && !options.quiet)
+    fmt::print(stderr,
+               "{}note: some bytes are shown as \\xNN; a file or a pipe gets "
+               "them unchanged\n",
+               shown.ends_with('\n') ? "" : "\n");
+}
+
 list_output::list_output(const client_options& options,
                          std::vector<column> columns)
     : options_{options}, columns_{std::move(columns)} {}
@@ -169,9 +182,9 @@ void print_object(const client_options& options, std::string_view json) {
   const bool colour = coloured(options);
   for (const auto& one : members)
     if (options.plain)
-      put(fmt::format("{}\t{}\n", one.key, text_of(one.value)));
+      put(fmt::format("{}\t{}\n", printable(one.key), text_of(one.value)));
     else
-      put(fmt::format("{:<{}}  {}\n", one.key, width,
+      put(fmt::format("{:<{}}  {}\n", printable(one.key), width,
                       tinted(text_of(one.value), colour)));
 }
 

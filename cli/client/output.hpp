@@ -42,6 +42,9 @@ private:
 /// Prints one object: as it came, as `name<tab>value` lines, or aligned.
 void print_object(const client_options& options, std::string_view json);
 
+/// Prints a payload: exactly, or with control characters escaped on a terminal.
+void print_bytes(const client_options& options, const std::string& bytes);
+
 /// What a cell or a line shows of a member; `-` when it is absent or null.
 std::string shown_member(std::string_view object, std::string_view member);
 

@@ -1,6 +1,7 @@
 #include "cli/config/apply.hpp"
 
 #include "cli/client/failure.hpp"
+#include "cli/client/printable.hpp"
 #include "cli/config/database_sources.hpp"
 #include "cli/options.hpp"
 #include "core/json/json_writer.hpp"
@@ -50,21 +51,23 @@ void print_applied_json(const resource_report& report, bool dry_run) {
     }
     out.end_object().end_object();
   }
-  fmt::print("{}\n", out.end_array().end_object().take());
+  fmt::print("{}\n", json_for_stdout(out.end_array().end_object().take()));
 }
 
 void print_applied_text(const resource_report& report, bool dry_run) {
   using store::resource_action;
   for (const auto& change : report.changes) {
-    fmt::print("{} {}{}\n", verb_of(change.action), change.label,
+    fmt::print("{} {}{}\n", verb_of(change.action),
+               text_for(stdout, change.label),
                change.action == resource_action::undeclared
                    ? " (not in the file; --prune deletes it)"
                    : "");
     for (const auto& [field, before, after] : change.fields)
       fmt::print("  {}: {}{}\n", field,
-                 change.action == resource_action::create ? ""
-                                                          : before + " -> ",
-                 after);
+                 change.action == resource_action::create
+                     ? ""
+                     : text_for(stdout, before) + " -> ",
+                 text_for(stdout, after));
   }
   const auto count = [&](resource_action action) {
     return std::ranges::count(report.changes, action,

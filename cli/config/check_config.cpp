@@ -1,4 +1,5 @@
 #include "cli/arguments/values.hpp"
+#include "cli/client/printable.hpp"
 #include "cli/command.hpp"
 #include "cli/config/connect_check.hpp"
 #include "cli/config/source_check.hpp"
@@ -44,7 +45,8 @@ grade try_connections(const config::reading& read) {
     const auto* word = one.how == grade::good       ? "ok"
                        : one.how == grade::doubtful ? "warning"
                                                     : "error";
-    fmt::print("{:<7}  {:<12}  {}\n", word, one.name, one.detail);
+    fmt::print("{:<7}  {:<12}  {}\n", word, one.name,
+               text_for(stdout, one.detail));
     if (!one.advisory)
       worst = std::max(worst, one.how);
   }

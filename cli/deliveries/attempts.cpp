@@ -78,9 +78,7 @@ int print_rebuilt_request(const get_options& options, bool as_curl) {
               : request.value(
                   "body",
                   decode_base64(request.value("body_base64", "")).value_or(""));
-  if (std::fwrite(bytes.data(), 1, bytes.size(), stdout) != bytes.size()
-      || std::fflush(stdout) != 0)
-    throw failure{exit_failed, "cannot write to standard output"};
+  print_bytes(options, bytes);
   if (!options.quiet)
     for (const auto& note : request.at("notes"))
       fmt::print(stderr, "note: {}\n", printable(note.get<std::string>()));

@@ -78,7 +78,7 @@ void print(const doctor_options& options, const check_results& found) {
       out.end_object();
     }
     out.end_array().end_object();
-    fmt::print("{}\n", out.take());
+    fmt::print("{}\n", json_for_stdout(out.take()));
     return;
   }
   const bool colour = coloured(options);

@@ -87,7 +87,7 @@ void show_verdict(const payload_check_options& options,
     for (const auto& one : warnings)
       api::write_fault(out, one);
     out.end_array().end_object();
-    fmt::print("{}\n", out.take());
+    fmt::print("{}\n", json_for_stdout(out.take()));
     return;
   }
   if (!options.quiet)

@@ -40,11 +40,7 @@ int payload(const one_event& options) {
     throw failure{exit_failed,
                   fmt::format("received {} bytes, but the payload has {}",
                               bytes.size(), size)};
-  const bool written =
-      std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size()
-      && std::fflush(stdout) == 0;
-  if (!written)
-    throw failure{exit_failed, "cannot write the payload"};
+  print_bytes(options, bytes);
   return exit_done;
 }
 

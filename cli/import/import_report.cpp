@@ -32,7 +32,7 @@ void import_report::problem(const import_place& place, std::string_view what,
   if (place.line != 0)
     out.key("line").number(static_cast<std::int64_t>(place.line));
   out.key("problem").string(what).key("cause").string(cause);
-  fmt::print("{}\n", out.end_object().take());
+  fmt::print("{}\n", json_for_stdout(out.end_object().take()));
 }
 
 int import_report::finish(bool complete) {

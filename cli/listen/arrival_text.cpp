@@ -47,7 +47,7 @@ std::string as_json(const arrival& here) {
   else
     out.key("body_base64").string(encode_base64(request.body));
   out.end_object();
-  return out.take() + '\n';
+  return json_for_stdout(out.take()) + '\n';
 }
 
 } // namespace

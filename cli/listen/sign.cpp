@@ -1,5 +1,6 @@
 #include "cli/client/failure.hpp"
 #include "cli/client/json_text.hpp"
+#include "cli/client/printable.hpp"
 #include "cli/client/whole_input.hpp"
 #include "cli/command.hpp"
 #include "cli/listen/signing_secret.hpp"
@@ -131,7 +132,7 @@ int verify(const verify_options& options) {
                               "try: --tolerance DURATION",
                               now().time_since_epoch().count() - *at,
                               options.tolerance.count() / 1'000)};
-  fmt::print("verified {}\n", id);
+  fmt::print("verified {}\n", text_for(stdout, id));
   return exit_done;
 }
 

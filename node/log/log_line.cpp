@@ -1,6 +1,7 @@
 #include "node/log/log_line.hpp"
 
 #include "core/json/json_writer.hpp"
+#include "core/text/control_characters.hpp"
 
 #include <fmt/chrono.h>
 #include <fmt/format.h>
@@ -60,7 +61,7 @@ std::string log_line(std::chrono::system_clock::time_point at,
   if (about.duration.count() >= 0)
     out.key("duration_ms").number(about.duration.count());
   out.end_object();
-  return out.take() + '\n';
+  return escape_json_controls(out.take()) + '\n';
 }
 
 } // namespace postrider::app
