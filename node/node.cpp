@@ -20,6 +20,7 @@
 #include "node/resources/resource_sync.hpp"
 #include "node/server_settings.hpp"
 #include "node/source_options.hpp"
+#include "node/throttle_reporter.hpp"
 #include "node/tracing/span_exporter.hpp"
 #include "node/vitals.hpp"
 
@@ -70,6 +71,10 @@ public:
                          return state.migrated && state.storage_up;
                        },
                        engine_.background_pool()},
+        throttles_{engine_.shared_state()->throttled,
+                   store::database{config_.storage.url}.pooled_in(
+                       engine_.background_pool()),
+                   std::bind_front(&impl::registered_id, this), log_},
         reloader_{std::move(started),
                   {std::move(again),
                    [this](const auto& wanted, const auto& changes) {
@@ -93,6 +98,7 @@ public:
     engine_.start();
     sources_.start();
     notifications_.start();
+    throttles_.start();
     admin_.start();
     listeners_.start();
     const bool has_api = listeners_.api_server() != nullptr;
@@ -130,6 +136,7 @@ public:
     clean_ = engine_.stop();
     listeners_.stop();
     notifications_.stop();
+    throttles_.stop();
     spans_.stop();
     admin_.stop();
     log_(clean_ ? actors::level::info : actors::level::warn, "node",
@@ -277,6 +284,15 @@ private:
     engine_.ingest(std::move(events), std::move(done));
   }
 
+  /// Nothing while the database cannot be used.
+  std::optional<uuid> registered_id() const {
+    const auto& state = engine_.state();
+    const auto history = engine_.history();
+    if (!state.migrated || !state.storage_up || !history.current)
+      return std::nullopt;
+    return history.node;
+  }
+
   query_fn queries() {
     return std::bind_front(&actors::engine::query, &engine_);
   }
@@ -410,6 +426,7 @@ private:
   resource_sync resources_;
   actors::source_supervisor sources_;
   notification_service notifications_;
+  throttle_reporter throttles_;
   reloader reloader_; ///< the last: it uses all of them
 };
 

@@ -3,6 +3,8 @@
 #include "cli/client/problem_text.hpp"
 #include "core/text/text_decoder.hpp"
 
+#include <map>
+
 namespace postrider::app {
 
 namespace {
@@ -121,6 +123,26 @@ int remove(const removal& options) {
       options.endpoints ? "?endpoints=delete" : "");
 }
 
+int list_throttled(const client_options& options) {
+  api_session api{options};
+  list_output out{options,
+                  {{"TENANT", "tenant"},
+                   {"RESOURCE", "resource"},
+                   {"NODE", "node"},
+                   {"SINCE", "since"}}};
+  std::map<std::string, std::string> advice;
+  for_each_row(api.get("/v1/throttles"), [&](std::string_view row) {
+    out.add(row);
+    advice[shown_member(row, "resource")] =
+        shown_member(row, "cause") + "\n  " + shown_member(row, "remedy");
+  });
+  out.finish(false);
+  if (!options.json && !options.plain && !options.quiet)
+    for (const auto& [resource, text] : advice)
+      fmt::print("\n{}\n  {}\n", resource, text);
+  return exit_done;
+}
+
 } // namespace
 
 void add_tenants(CLI::App& root, action& chosen) {
@@ -140,6 +162,12 @@ void add_tenants(CLI::App& root, action& chosen) {
   add_get_command(*noun, chosen, "get", "Show a tenant",
                   "  postrider tenants get acme", "/v1/tenants/{}",
                   "Tenant ID");
+  add_client_command<client_options>(
+      *noun, chosen, "throttled",
+      "List tenants that are being slowed, on which node, and why",
+      "  postrider tenants throttled\n"
+      "  postrider tenants throttled --json",
+      list_throttled);
   auto [making, make_given] = add_client_command<tenant_options>(
       *noun, chosen, "create", "Create or replace a tenant",
       "  postrider tenants create acme --name 'Acme Inc.' --rate 100", create);

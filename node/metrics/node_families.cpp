@@ -52,6 +52,13 @@ void add_node(page& to, const sources& from) {
     to.counter("postrider_notification_mails_total",
                "Notification mails, by result. Failed ones are retried.",
                *value, {{"result", result}});
+  for (std::size_t i = 0; i < shared_resource_names.size(); ++i)
+    to.counter("postrider_tenant_throttled_total",
+               "Times that a tenant was slowed or refused for exceeding its "
+               "share of a resource.",
+               static_cast<double>(from.engine.state().throttled.total(
+                   static_cast<shared_resource>(i))),
+               {{"resource", std::string{shared_resource_names[i]}}});
   to.counter("postrider_actor_restarts_total",
              "Actor restarts after a failure.",
              static_cast<double>(from.engine.state().restarts));

@@ -118,6 +118,7 @@ protected:
         {"GET /v1/profiles", {"endpoints", "profiles"}},
         {"GET /v1/disk", {"disk"}},
         {"GET /v1/nodes", {"nodes"}},
+        {"GET /v1/throttles", {"tenants", "throttled"}},
         {"POST /v1/nodes/{id}/drain", {"drain", "--node", "x", "--no-wait"}},
         {"POST /v1/nodes/{id}/undrain", {"drain", "--node", "x", "--undo"}},
         {"GET /v1/tenants", {"tenants", "list"}},

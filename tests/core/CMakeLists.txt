@@ -43,6 +43,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     ordering/read_window_test.cpp
     http/receiver_auth_test.cpp
     crypto/redaction_test.cpp
+    limits/throttle_board_test.cpp
     supervision/restarts_test.cpp
     payload_lifetime_test.cpp
     retention_test.cpp
