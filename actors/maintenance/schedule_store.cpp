@@ -43,16 +43,28 @@ struct schedule_store_state {
     const int count = next_due.count() == 0 ? scheduler->release() : 0;
     if (count > 0)
       released();
+    const bool served = next_due.count() == 0 && serve_deferred();
     if (const auto now = std::chrono::steady_clock::now(); now >= delete_at) {
       delete_at = now + between_deletions;
       scheduler->delete_drained();
     }
-    if (count == store::scheduler::chunk)
+    if (served || count == store::scheduler::chunk)
       return {};
     return std::clamp(next_due, shortest_pause, longest_pause);
   }
 
+  bool serve_deferred() {
+    const auto turn = scheduler->release_deferred();
+    if (!turn)
+      return false;
+    counters->throttled.note(turn->tenant, shared_resource::filters);
+    if (turn->released > 0)
+      released();
+    return true;
+  }
+
   schedule_store_ptr self;
+  counters_ptr counters;
   store_watch watch;
   std::function<void()> released;
   std::unique_ptr<store::scheduler> scheduler;
@@ -66,6 +78,7 @@ schedule_store(schedule_store_ptr self, store_options options,
   st.scheduler = std::make_unique<store::scheduler>(options.database);
   st.watch = {schedule_store_state::name, std::move(options.log),
               options.counters};
+  st.counters = options.counters;
   st.released = std::move(released);
   self->send(self, atom::tick_v);
   return {

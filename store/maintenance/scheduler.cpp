@@ -3,10 +3,11 @@
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/pg/session.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 namespace postrider::store {
 
@@ -40,6 +41,20 @@ int scheduler::release() {
       ->execute(
           fmt::format("select postrider.release_scheduled({})", chunk))[0][0]
       .as<int>();
+}
+
+std::optional<scheduler::deferred_turn> scheduler::release_deferred() {
+  // `execute` has no parameters, so the id travels in hexadecimal.
+  const auto previous = std::exchange(last_served_, {});
+  const std::vector<unsigned char> bytes{previous.begin(), previous.end()};
+  const auto row = link_->execute(
+      fmt::format("select served, released from postrider.release_deferred("
+                  "convert_from(decode('{:02x}', 'hex'), 'UTF8'))",
+                  fmt::join(bytes, "")))[0];
+  if (row[0].is_null())
+    return std::nullopt;
+  last_served_ = row[0].c_str();
+  return deferred_turn{last_served_, row[1].as<int>()};
 }
 
 void scheduler::delete_drained() {

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <memory>
 #include <optional>
+#include <string>
 
 namespace postrider::store {
 
@@ -28,11 +29,20 @@ public:
   /// How many left the schedule; 0 while another node is releasing.
   int release();
 
+  struct deferred_turn {
+    std::string tenant;
+    int released = 0;
+  };
+  /// Applies some deferred filters of the next tenant that has any. Nothing
+  /// after the last tenant, and while another node does this.
+  std::optional<deferred_turn> release_deferred();
+
   /// Deletes the endpoints that were waiting for their last delivery.
   void delete_drained();
 
 private:
   std::unique_ptr<session> link_;
+  std::string last_served_;
 };
 
 } // namespace postrider::store

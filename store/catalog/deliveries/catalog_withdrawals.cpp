@@ -77,6 +77,7 @@ where id = $1::int8)";
 /// Cancels the delivery with the public id `id`, whose row has the key `key`.
 withdrawal_answer cancel_row(transaction& work, const author& by,
                              const delivery_ref& id, const delivery_ref& key) {
+  work.exec_params("select postrider.drop_if_unmatched($1::int8)", key.id);
   const auto days = attempt_days::of_delivery(work, key.id);
   const auto found = work.exec_params(days.narrow(find_delivery_sql),
                                       int{key.partition}, key.id);

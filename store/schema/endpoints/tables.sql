@@ -83,7 +83,8 @@ create table postrider.endpoint (
 
   -- The event pattern as it was given, and what core/filter compiles it to: a
   -- predicate, and the data from which `filter_matches` estimates its cost.
-  -- `filter_cost` also records the compiler's revision.
+  -- `filter_cost` also records the compiler's revision. It is `{}` after a filter
+  -- or an order group was removed; see `can_wait`.
   filter             text,
   filter_predicate   jsonpath,
   filter_cost        jsonb,

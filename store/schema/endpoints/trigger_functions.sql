@@ -3,6 +3,12 @@ language plpgsql set search_path = postrider, pg_temp as $$
 declare
   recompiled postrider.endpoint;
 begin
+  -- Its deliveries may be deferred, and later ones must not pass them.
+  if new.filter_cost is null
+     and (old.filter_cost is not null
+          or old.group_id is not null and new.group_id is null) then
+    new.filter_cost := '{}';
+  end if;
   -- Compiling the same filter again is no change to the endpoint. `*=` compares
   -- the rows' bytes, since jsonpath has no equality operator.
   if tg_op = 'UPDATE' and new.filter_cost <> old.filter_cost then

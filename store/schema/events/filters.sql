@@ -1,44 +1,97 @@
--- The endpoints whose filters do not match an event. A null predicate matches.
-create or replace function postrider.filtered_out(
+-- Applies endpoints' filters to an event, in the given order. `rejected` has the
+-- endpoints whose filters do not match. A null predicate matches.
+--
+-- `checked` is how many were applied, which depends on `mode`:
+--
+-- all      Every one.
+-- slice    It stops once it has twice run over 25 ms plus 10 µs for each filter.
+--          Twice, so that one stall of the server stops nothing.
+-- publish  As `slice`, and it stops before a filter that needs over 250,000
+--          comparisons. But a command gets `all`, since it is accepted only with
+--          exactly one receiver.
+create or replace function postrider.apply_filters(
   endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
-  payload bytea, kind text, original_type text) returns bigint[]
+  payload bytea, kind text, original_type text, mode text,
+  out rejected bigint[], out checked int)
 language plpgsql stable as $$
 declare
   body jsonb := postrider.filter_payload(payload);
   variables jsonb := postrider.event_variables(type, original_type, kind, headers);
+  allowed interval :=
+    case when mode <> 'all' and kind is distinct from 'command'
+         then interval '25 ms' + cardinality(predicates) * interval '10 us' end;
+  deadline timestamptz := clock_timestamp() + allowed;
+  overrun boolean := false;
+  -- A predicate up to this size cannot make too many comparisons on this payload.
+  harmless int := case when octet_length(payload) > 12288
+                         or variables ? 'former_type' then 0
+                       else 8000000 / (octet_length(payload) + 1) end;
   predicate jsonpath;
+  cost jsonb;
+  comparisons numeric;
   matches boolean;
-  i int := 0;
-  rejected bigint[] := '{}';
 begin
-  -- Only a large payload or a former type needs filter_matches.
-  if octet_length(payload) <= 12288 and not variables ? 'former_type' then
-    foreach predicate in array predicates loop
-      i := i + 1;
-      if predicate is not null
-         and jsonb_path_match(body, predicate, variables, true) is not true then
-        rejected := array_append(rejected, endpoints[i]);
-      end if;
-    end loop;
-    return rejected;
-  end if;
+  rejected := '{}';
+  checked := 0;
   foreach predicate in array predicates loop
-    i := i + 1;
-    continue when predicate is null;
-    select postrider.filter_matches(predicate, cost, body, variables) into matches
-    from (select cost from /*citus: postrider.coordinator, */
-                           postrider.filter_cost_of(endpoints[i]) as cost
-          offset 0) as stored;
-    if matches is null then
-      raise warning 'postrider: an event of type % has too many values for an '
-                    'endpoint''s filter, and is not delivered to it',
-                    variables ->> 'type';
+    if clock_timestamp() > deadline then
+      exit when overrun and postrider.older_node('deferred_filters') is null;
+      overrun := true;
+      deadline := clock_timestamp() + allowed;
     end if;
+    if pg_column_size(predicate) <= harmless then
+      matches := jsonb_path_match(body, predicate, variables, true);
+    elsif predicate is null then
+      matches := true;
+    else
+      select c into cost from /*citus: postrider.coordinator, */
+                              postrider.filter_cost_of(endpoints[checked + 1]) as c;
+      comparisons := postrider.filter_comparisons(cost, body, variables);
+      if mode = 'publish' and allowed is not null
+         and comparisons between 250001 and 2000000 then
+        exit when postrider.older_node('deferred_filters') is null;
+      end if;
+      matches := case when comparisons <= 2000000
+                      then postrider.filter_matches(predicate, null, body, variables) end;
+      if matches is null then
+        raise warning 'postrider: an event of type % has too many values for an '
+                      'endpoint''s filter, and is not delivered to it',
+                      variables ->> 'type';
+      end if;
+    end if;
+    checked := checked + 1;
     if matches is not true then
-      rejected := array_append(rejected, endpoints[i]);
+      rejected := array_append(rejected, endpoints[checked]);
     end if;
   end loop;
-  return rejected;
+end $$;
+
+-- The endpoints whose filters do not match an event, however long that takes.
+create or replace function postrider.filtered_out(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea, kind text, original_type text) returns bigint[]
+language sql stable as $$
+  select (postrider.apply_filters($1, $2, $3, $4, $5, $6, $7, 'all')).rejected
+$$;
+
+-- How many comparisons a filter with this `filter_cost` makes on an event. It
+-- stops counting beyond two million. Null if it cannot tell.
+create or replace function postrider.filter_comparisons(
+  cost jsonb, body jsonb, variables jsonb) returns numeric
+language plpgsql immutable as $$
+declare
+  path text;
+  per_value jsonb;
+  total numeric := 0;
+begin
+  for path, per_value in select * from jsonb_each(cost) loop
+    total := total + per_value::numeric * jsonb_array_length(
+      jsonb_path_query_array(body, (path || '.size()')::jsonpath, variables));
+    exit when total > 2000000;
+  end loop;
+  return total;
+exception when others then
+  return null;
 end $$;
 
 -- Evaluates a compiled filter. Null if that would take over two million
@@ -51,18 +104,12 @@ create or replace function postrider.filter_matches(
   predicate jsonpath, cost jsonb, body jsonb, variables jsonb) returns boolean
 language plpgsql immutable as $$
 declare
-  path text;
-  per_value jsonb;
-  total numeric := 0;
   matches boolean;
 begin
-  for path, per_value in select * from jsonb_each(cost) loop
-    total := total + per_value::numeric * jsonb_array_length(
-      jsonb_path_query_array(body, (path || '.size()')::jsonpath, variables));
-    if total > 2000000 then
-      return null;
-    end if;
-  end loop;
+  if cost is not null
+     and (postrider.filter_comparisons(cost, body, variables) <= 2000000) is not true then
+    return null;
+  end if;
   matches := jsonb_path_match(body, predicate, variables, true) is true;
   if not variables ? 'former_type' then
     return matches;

@@ -7,6 +7,9 @@
 -- ../README.md describes the statuses. With `tell`, the first row's `made` lists
 -- the new deliveries, so that the node need not read them; see
 -- store/ingest/ingester.cpp.
+--
+-- A batch that needs more than `max_work` is not written. Work is counted in
+-- routes, and 16 µs of filtering count as one.
 create or replace function postrider.ingest_events(
   tenants text[], types text[], kinds text[], payloads bytea[],
   keys text[] default null, fingerprints bytea[] default null,
@@ -17,7 +20,8 @@ create or replace function postrider.ingest_events(
   tell boolean default false, original_types text[] default null,
   deliver_ats timestamptz[] default null, expires_ats timestamptz[] default null,
   endpoint_ids text[] default null, immediates boolean[] default null,
-  routes postrider.batch_route default null, payload_lifetimes int[] default null)
+  routes postrider.batch_route default null, payload_lifetimes int[] default null,
+  max_work int default null)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
@@ -49,6 +53,7 @@ declare
   counts int[];
   first_deliveries bigint[];
   last_deliveries bigint[];
+  filter_works int[];
   -- By route. Local copies of arrays are faster to subscript.
   owners int[];
   endpoints bigint[];
@@ -63,7 +68,8 @@ declare
   route_of int[];
   delivery_ids bigint[];
   streams bigint[];
-  states text[]; -- those of `delivery`, 'scheduled' or 'cancelled'
+  states text[]; -- those of `delivery`, 'scheduled', 'deferred' or 'cancelled'
+  unchecked boolean[]; -- its filter has not been applied
   total int := 0;
 
   published_at timestamptz;
@@ -75,6 +81,13 @@ declare
   asked bigint[];
   filters jsonpath[];
   skipped bigint[] := '{}';
+  applied record;
+  first_unchecked bigint; -- an endpoint
+  filter_work int := 0;
+  began timestamptz;
+  slow_tenants text[] := '{}'; -- their filters are deferred
+  late record;
+  deferred int[];
   losers int[];
   told bigint[];
   /*citus: drawn bigint[];
@@ -94,7 +107,8 @@ begin
   end if;
 
   if routes.leaders is null then
-    routes := route_events(tenants, types, original_types, endpoint_ids);
+    routes := route_events(tenants, types, original_types, endpoint_ids,
+                           max_work + 1);
   elsif cardinality(routes.leaders) <> n or endpoint_ids is not null then
     perform refuse('routes', 'are for another batch, or given with endpoint_ids',
                    'pass the result of route_events for these events');
@@ -124,6 +138,7 @@ begin
   end if;
 
   for i in 1 .. n loop
+    exit when total + filter_work > max_work;
     if leaders[i] = i then
       first_routes[i] := next_route;
       while owners[next_route] = i loop
@@ -147,10 +162,24 @@ begin
         asked := array_append(asked, endpoints[r]);
         filters := array_append(filters, predicates[r]);
       end loop;
-      skipped := case when cardinality(asked) = 0 then '{}'
-                      else filtered_out(asked, filters, types[i], headers[i],
-                                        payloads[i], kinds[i],
-                                        original_types[i]) end;
+      skipped := '{}';
+      first_unchecked := asked[1];
+      if first_unchecked is not null
+         and (tenants[i] <> all (slow_tenants) or kinds[i] = 'command') then
+        began := clock_timestamp();
+        applied := apply_filters(asked, filters, types[i], headers[i], payloads[i],
+                                 kinds[i], original_types[i], 'publish');
+        skipped := applied.rejected;
+        first_unchecked := asked[applied.checked + 1];
+        filter_works[i] := date_part('epoch', clock_timestamp() - began) / 16e-6;
+        filter_work := filter_work + filter_works[i];
+        -- After 2 s in all, it is enough that deferring would be quicker.
+        if first_unchecked is not null
+           or filter_work > 125000 and filter_works[i] > 64 + cardinality(asked)
+              and older_node('deferred_filters') is null then
+          slow_tenants := array_append(slow_tenants, tenants[i]);
+        end if;
+      end if;
     end if;
     counts[i] := hi - lo + 1 - cardinality(skipped);
     if kinds[i] = 'command' and counts[i] <> 1 or chosen[i] = '{}' then
@@ -180,7 +209,26 @@ begin
         end if;
       end if;
     end loop;
+    if first_unchecked is not null then
+      for d in total - counts[i] + 1 .. total loop
+        unchecked[d] := endpoints[route_of[d]] >= first_unchecked
+                        and predicates[route_of[d]] is not null;
+      end loop;
+    end if;
   end loop;
+
+  if greatest(total + filter_work, cardinality(owners)) > max_work then
+    counts := null;
+    for i, hi in select owner, count(*) from unnest(owners) as owner group by 1 loop
+      counts[i] := hi;
+    end loop;
+    return query
+      select o, 'too_costly', null::uuid,
+             coalesce(counts[leaders[o]], 0) + coalesce(filter_works[o], 0),
+             null::bigint[]
+      from generate_series(1, n) as o;
+    return;
+  end if;
 
   /*citus: ids := ids_on_one_shard(ids); */
 
@@ -247,12 +295,37 @@ begin
         tell := false; -- the reader has to look for due rows
       end if;
     end loop;
-    if 'scheduled' = any (states) then
-      insert into scheduled_delivery (id, endpoint, event, partition, due_at)
-      select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]],
-             partitions[route_of[d]], deliver_ats[event_of[d]]
-      from unnest(states) with ordinality as given(state, d) where state = 'scheduled';
-    end if;
+  end if;
+
+  if unchecked is not null or 'waiting' = any (intakes) then
+    select array_agg(d::int) as places, array_agg(delivery_ids[d]) as ids,
+           array_agg(endpoints[route_of[d]]) as endpoints,
+           array_agg(partitions[route_of[d]]) as partitions,
+           array_agg(ids[event_of[d]]) as events,
+           array_agg(tenants[event_of[d]]) as tenants,
+           array_agg(deliver_ats[event_of[d]]) as due_ats,
+           array_agg(unchecked[d]) as unchecked
+    into late
+    from unnest(states) with ordinality as given(state, d)
+    where delivery_ids[d] is not null
+      and (unchecked[d] or state = 'waiting'
+           or state not in ('scheduled', 'retrying')
+              and tenants[event_of[d]] = any (slow_tenants));
+    select chosen_places into deferred
+    from /*citus: coordinator, */
+         defer_deliveries(late.places, late.ids, late.endpoints, late.partitions,
+                          late.events, late.tenants, late.due_ats, late.unchecked)
+           as chosen_places;
+    foreach i in array deferred loop
+      states[i] := 'deferred';
+    end loop;
+  end if;
+
+  if deliver_ats is not null and 'scheduled' = any (states) then
+    insert into scheduled_delivery (id, endpoint, event, partition, due_at)
+    select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]],
+           partitions[route_of[d]], deliver_ats[event_of[d]]
+    from unnest(states) with ordinality as given(state, d) where state = 'scheduled';
   end if;
 
   if 'cancelled' = any (states) then
@@ -276,7 +349,8 @@ begin
          least(published_at + max_ages[route_of[d]], expires_ats[event_of[d]]),
          nullif(expires_ats[event_of[d]] is not null, false)
   from (select unnest(states), generate_series(1, total)) as given(state, d)
-  where delivery_ids[d] is not null and state not in ('scheduled', 'cancelled');
+  where delivery_ids[d] is not null
+    and state not in ('scheduled', 'deferred', 'cancelled');
 
   if current_setting('postrider.payload_lifetime', true) <> '' then
     payload_lifetimes := array_fill(session_payload_lifetime(), array[n]);
@@ -374,7 +448,7 @@ create or replace function postrider.ingest_rows(
   ordering_keys text[], correlation_ids text[], producers text[],
   schema_versions text[], traceparents text[], occurred_ats timestamptz[],
   tell boolean, original_types text[], stop_at_rejection boolean,
-  routes postrider.batch_route default null)
+  routes postrider.batch_route default null, max_work int default null)
 returns table (ordinal int, status text, event uuid, deliveries int,
                made bigint[])
 language plpgsql rows 500
@@ -397,7 +471,7 @@ begin
               tenants[:n], types[:n], kinds, payloads, keys, fingerprints,
               content_types, headers, ordering_keys, correlation_ids, producers,
               schema_versions, traceparents, occurred_ats, tell, original_types,
-              routes => routes)
+              routes => routes, max_work => max_work)
             order by ordinal) as result;
       foreach o in array array_positions(statuses, 'key_conflict') loop
         if exists (select 1 from event as e
@@ -406,7 +480,7 @@ begin
           statuses[o] := 'duplicate';
         end if;
       end loop;
-      exit when not stop_at_rejection;
+      exit when not stop_at_rejection or statuses[1] = 'too_costly';
       select min(place) into rejected
       from unnest(statuses) with ordinality as result(word, place)
       where word not in ('accepted', 'duplicate');

@@ -35,7 +35,10 @@ declare
   -- The endpoints that have a filter.
   filtered bigint[];
   predicates jsonpath[];
+  applied record;
   skipped bigint;
+  place int;
+  defers boolean;
   stream bigint;
   first bigint;
   last bigint;
@@ -67,12 +70,32 @@ begin
     if not exists (select from tenant as t where t.id = tenant) then
       status := 'unknown_tenant';
     end if;
-  elsif filtered is not null then
-    foreach skipped in array filtered_out(filtered, predicates, type, headers,
-                                          payload, kind, original_type) loop
-      intakes[array_position(endpoints, skipped)] := null;
-      deliveries := deliveries - 1;
+  elsif filtered is not null or 'waiting' = any (intakes) then
+    defers := 'waiting' = any (intakes);
+    if not defers then
+      applied := apply_filters(filtered, predicates, type, headers, payload, kind,
+                               original_type, 'publish');
+      defers := applied.checked < cardinality(filtered);
+    end if;
+    if defers then
+      select r.status, r.event, r.deliveries, r.made
+      into status, event, deliveries, made
+      from ingest_events(
+        array[tenant], array[type], array[kind], array[payload], array[key],
+        array[fingerprint], array[content_type], array[headers],
+        array[ordering_key], array[correlation_id], array[producer],
+        array[schema_version], array[traceparent], array[occurred_at], tell,
+        array[original_type]) as r;
+      return;
+    end if;
+    place := 1;
+    foreach skipped in array applied.rejected loop -- in the order of the routes
+      while endpoints[place] <> skipped loop
+        place := place + 1;
+      end loop;
+      intakes[place] := null;
     end loop;
+    deliveries := deliveries - cardinality(applied.rejected);
   end if;
   if kind = 'command' and deliveries <> 1 then
     status := coalesce(status, 'not_one_receiver');

@@ -18,10 +18,12 @@ create type postrider.batch_route as (
   filtered       boolean,     -- some route has a predicate
   published_at   timestamptz); -- where `max_ages` start; null means now()
 
--- The first step of `ingest_events`, which describes the arguments.
+-- The first step of `ingest_events`, which describes the arguments. It stops
+-- looking after `max_routes` routes.
 create or replace function postrider.route_events(
   tenants text[], types text[], original_types text[] default null,
-  endpoint_ids text[] default null) returns postrider.batch_route
+  endpoint_ids text[] default null, max_routes int default null)
+returns postrider.batch_route
 language plpgsql as $$
 declare
   leaders int[];
@@ -45,17 +47,18 @@ begin
   /*citus: -- Only the coordinator has the endpoints.
   select r.* into routes
   from postrider.coordinator, postrider.find_routes(
-         tenants, types, original_types, chosen, leaders, unknown) as r;
+         tenants, types, original_types, chosen, leaders, unknown, max_routes) as r;
   return routes; */
   return postrider.find_routes(tenants, types, original_types, chosen, leaders,
-                               unknown);
+                               unknown, max_routes);
 end $$;
 
 -- Completes a `batch_route` from the endpoints. Without `leaders`, it finds the
 -- routes of every event.
 create or replace function postrider.find_routes(
   tenants text[], types text[], original_types text[], chosen text[],
-  leaders int[] default null, unknown int[] default null)
+  leaders int[] default null, unknown int[] default null,
+  max_routes int default null)
 returns postrider.batch_route
 language plpgsql
 set plan_cache_mode = force_generic_plan
@@ -77,7 +80,8 @@ begin
                                then postrider.cancel_reason(endpoint) end),
          array_agg(predicate), count(predicate) > 0, now()
   into routes
-  from (select o, r.*
+  from (select * from (
+        select o, r.*
         from (select generate_subscripts(types, 1)) as given(o)
         left join lateral (
           select * from postrider.subscribers(
@@ -90,12 +94,14 @@ begin
           and (r.endpoint is not null
                or not exists (select from postrider.tenant as t
                               where t.id = tenants[o] collate "C" offset 0))
-        order by o, r.endpoint) as route;
+        limit max_routes) as found
+        order by o, endpoint) as route;
   return routes;
 end $$;
 
 -- The endpoints that subscribe to either name of a type, before their filters
--- are applied.
+-- are applied. The intake is `waiting` if the delivery has to wait behind deferred
+-- ones; see queue/deferred.sql.
 create or replace function postrider.subscribers(
   tenant text, type text, original_type text)
 returns table (endpoint bigint, partition smallint, by_event boolean,
@@ -104,7 +110,10 @@ language sql stable rows 1 as $$
   select wanted.endpoint, e.partition, -- already sorted, unlike `e.id`
          -- Null if the key is in a header or the payload.
          case e.ordering_key when 'event' then true when 'endpoint' then false end,
-         e.max_age, coalesce(h.intake, 'queued'), e.filter_predicate
+         e.max_age,
+         case when e.can_wait and (select postrider.has_deferred($1)) then 'waiting'
+              else coalesce(h.intake, 'queued') end,
+         e.filter_predicate
   -- Distinct, since an endpoint that matches by several patterns is one.
   from (select distinct s.endpoint
         from (select unnest(postrider.patterns_of($2)
@@ -115,7 +124,8 @@ language sql stable rows 1 as $$
        ) as wanted
   cross join lateral (
     select e.partition, e.ordering_key, e.max_age, e.filter_predicate,
-           e.deleted_at, e.draining_since
+           e.deleted_at, e.draining_since,
+           postrider.can_wait(e.filter_cost, e.group_id)
     from postrider.endpoint as e
     where e.id = wanted.endpoint offset 0) as e
   left join lateral (
@@ -134,8 +144,10 @@ begin
     select e.id, e.partition,
            case e.ordering_key when 'event' then true when 'endpoint' then false end,
            e.max_age,
-           coalesce((select h.intake from postrider.endpoint_health as h
-                     where h.endpoint = e.id), 'queued'),
+           case when postrider.can_wait(e.filter_cost, e.group_id)
+                     and (select postrider.has_deferred($1)) then 'waiting'
+                else coalesce((select h.intake from postrider.endpoint_health as h
+                               where h.endpoint = e.id), 'queued') end,
            null::jsonpath
     from unnest($2::bigint[]) as chosen(id)
     cross join lateral (

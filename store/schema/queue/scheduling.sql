@@ -1,10 +1,30 @@
 -- Moves up to `chunk` due deliveries to the queue, by due time and then in the
--- order of publishing, and returns how many. Each gets a new id, which puts it
--- at the end of its stream, and is routed as a new event's would be. One caller
--- works at a time, so that ids follow due times; the others get 0.
+-- order of publishing, and returns how many. One caller works at a time, so that
+-- ids follow due times; the others get 0.
+create or replace function postrider.release_scheduled(chunk int) returns int
+language plpgsql
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_custom_plan
+set enable_seqscan = off
+set enable_bitmapscan = off
+set jit = off as $$
+begin
+  if not pg_try_advisory_xact_lock(7305452060) then
+    return 0;
+  end if;
+  -- A locked row is being cancelled.
+  return queue_scheduled(array(
+    select id from scheduled_delivery
+    where tenant is null and due_at between (select schedule_floor()) and now()
+    order by due_at, id limit chunk for update skip locked));
+end $$;
+
+-- Moves these rows of `scheduled_delivery` to the queue, and returns how many.
+-- Each gets a new id, which puts it at the end of its stream, and is routed as a
+-- new event's would be.
 --
 -- A generic plan would lock every day of `event`.
-create or replace function postrider.release_scheduled(chunk int) returns int
+create or replace function postrider.queue_scheduled(due_ids bigint[]) returns int
 language plpgsql
 set search_path = postrider, pg_temp
 set plan_cache_mode = force_custom_plan
@@ -16,22 +36,14 @@ set jit = off as $$
 #variable_conflict use_column
 declare
   released int;
-  due_ids bigint[];
-  due_events uuid[];
+  due_events uuid[] := array(select event from scheduled_delivery
+                             where id = any(due_ids) order by event);
 begin
-  if not pg_try_advisory_xact_lock(7305452060) then
+  if cardinality(due_events) = 0 then
     return 0;
   end if;
   -- As in `ingest_events`: the transaction's id comes before the deliveries' ids.
   perform pg_current_xact_id();
-  -- A locked row is being cancelled.
-  select array_agg(id), array_agg(event order by event) into due_ids, due_events
-  from (select id, event from scheduled_delivery
-        where due_at between (select schedule_floor()) and now()
-        order by due_at, id limit chunk for update skip locked) as due;
-  if due_ids is null then
-    return 0;
-  end if;
   with taken as (
     delete from scheduled_delivery as s where s.id = any(due_ids) returning s.*
   ), routed as materialized (

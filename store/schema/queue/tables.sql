@@ -107,8 +107,9 @@ create index delivery_unnumbered on postrider.delivery
 -- Deliveries whose event has expired, for `overdue_deliveries`.
 create index delivery_expires on postrider.delivery (deadline) where expires;
 
--- A delivery whose event's `deliver_at` has not come. The reader never scans
--- this table. `release_scheduled` moves a due row to `delivery` under a new id,
+-- A delivery whose event's `deliver_at` has not come, or that is deferred. The
+-- reader never scans this table.
+-- `release_scheduled` moves a due row to `delivery` under a new id,
 -- and `end_deliveries` deletes a cancelled one.
 create table postrider.scheduled_delivery (
   -- From `delivery_id`. With `partition`, it makes up the public id.
@@ -116,12 +117,20 @@ create table postrider.scheduled_delivery (
   endpoint  bigint not null,
   due_at    timestamptz not null check (isfinite(due_at)),
   event     uuid not null,
-  partition smallint not null check (partition between 0 and 255)
+  partition smallint not null check (partition between 0 and 255),
+  -- Set only if it is deferred (README: Deferred deliveries).
+  tenant    text collate "C",
+  -- Its endpoint's filter has not been applied.
+  unchecked boolean
 ) with (autovacuum_vacuum_scale_factor = 0.02,
         autovacuum_vacuum_threshold = 2000);
--- The order in which they are released.
 create index scheduled_delivery_due
   on postrider.scheduled_delivery (due_at, id);
+-- The orders in which they are released.
+create index scheduled_delivery_ready
+  on postrider.scheduled_delivery (due_at, id) where tenant is null;
+create index scheduled_delivery_deferred
+  on postrider.scheduled_delivery (tenant, due_at, id) where tenant is not null;
 -- One endpoint's rows. `id + 0` is there as in `delivery_endpoint`.
 create index scheduled_delivery_endpoint
   on postrider.scheduled_delivery (endpoint, (id + 0));
