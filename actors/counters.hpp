@@ -2,6 +2,7 @@
 
 #include "actors/meters.hpp"
 #include "core/limits/bottleneck_board.hpp"
+#include "core/limits/ingest_costs.hpp"
 #include "core/limits/throttle_board.hpp"
 #include "core/ordering/unavailable_members.hpp"
 #include "core/supervision/connection_board.hpp"
@@ -65,6 +66,7 @@ struct counters {
   engine_meters meters;
   bottleneck_board limited;
   throttle_board throttled;
+  ingest_costs costs;
   connection_board connections;
   unavailable_members unavailable;
 

@@ -81,11 +81,7 @@ public:
     const auto many = events.size();
     if (stopping_)
       return done({ingest_status::draining, {}});
-    // Bounded here, before anything is queued: mailboxes have no bound.
-    if (counters_->ingest_queue.fetch_add(many) + many > ingest_limit_) {
-      counters_->ingest_queue -= many;
-      return done({ingest_status::overloaded, {}});
-    }
+    counters_->ingest_queue += many;
     auto answer = [counters = counters_, many, done = std::move(done)](
                       ingest_status how, std::vector<ingest_result> results) {
       counters->ingest_queue -= many;
@@ -95,7 +91,8 @@ public:
       done({how, std::move(results)});
     };
     roots_.current()->inbox->put(
-        std::make_shared<ingest_call>(std::move(events), std::move(answer)));
+        std::make_shared<ingest_call>(std::move(events), std::move(answer)),
+        ingest_limit_);
   }
 
   void query(asker of, std::function<void(store::catalog&)> job,

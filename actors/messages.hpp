@@ -227,8 +227,18 @@ public:
   time_point since() const noexcept { return since_; }
   /// It needs no other answer.
   bool answered() const noexcept { return answered_; }
-  /// Hands the events over, once.
+  /// Empty while they are taken.
+  const std::vector<new_event>& events() const noexcept { return events_; }
+  /// Hands the events over.
   std::vector<new_event> take() { return std::move(events_); }
+  /// Returns them, for another commit.
+  void restore(std::vector<new_event> events) { events_ = std::move(events); }
+
+  /// Set by `ingest_queue`: whose call it is, its estimated work, and in the
+  /// first call of a commit the most work that the commit may take, or 0.
+  std::string lane;
+  std::int64_t work = 0;
+  std::int64_t max_work = 0;
 
   /// Thread-safe: a commit and the end of the patience with it may meet.
   void finish(ingest_status how, std::vector<ingest_result> results) {
@@ -253,6 +263,8 @@ struct fresh_batch {
   std::vector<fresh_delivery> made; ///< none when they are too many to tell
   std::vector<event_ptr> events;    ///< what is to be sent, if it is not large
   bool distributed = false;         ///< the database is on Citus
+  /// It needed more than `max_work`, and its calls have to be queued again.
+  bool too_costly = false;
 };
 using fresh_ptr = std::shared_ptr<const fresh_batch>;
 

@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <chrono>
 #include <iterator>
+#include <string_view>
+#include <unordered_map>
 
 namespace postrider::actors {
 
@@ -53,6 +55,7 @@ struct ingest_store_state {
 
   /// One transaction for all calls, then each its own part of the results.
   fresh_ptr commit(ingest_batch calls) {
+    const auto max_work = calls.front()->max_work;
     // They were told "unknown" while this actor waited for the database; their
     // producers have sent them again by now.
     std::erase_if(calls, [](const auto& call) { return call->answered(); });
@@ -64,13 +67,18 @@ struct ingest_store_state {
     POSTRIDER_IF_FAILS("defect.answer_first",
                        answer(calls, std::vector<ingest_result>(all.size())));
     POSTRIDER_FAILPOINT("ingest.before_insert");
-    record(calls, all);
+    const auto began = std::chrono::steady_clock::now();
     auto fresh = std::make_shared<fresh_batch>();
     try {
-      auto got = write(all);
+      auto got = write(all, max_work);
+      if (!got.excess_work.empty())
+        return turn_back(calls, std::move(all), got);
+      record(calls, all, began);
+      observe_costs(all, got.results);
       answer(calls, got.results);
       hand_over(std::move(got), std::move(all), *fresh);
     } catch (const store::error& fault) {
+      record(calls, all, began);
       if (fault.what_kind() == store::error::kind::transient)
         throw;
       // Some event is refused by the statement itself: it must not take the
@@ -78,6 +86,50 @@ struct ingest_store_state {
       one_by_one(calls, all);
     }
     return fresh;
+  }
+
+  /// Nothing was stored. The calls are queued again, with better estimates,
+  /// except a source's, which then offers fewer rows.
+  fresh_ptr turn_back(const ingest_batch& calls, std::vector<new_event> all,
+                      const store::ingested& got) {
+    for (std::size_t i = 0; i < all.size(); ++i)
+      counters->costs.raise(all[i].tenant, got.excess_work[i]);
+    auto from = std::make_move_iterator(all.begin());
+    for (const auto& call : calls) {
+      const auto to =
+          std::next(from, static_cast<std::ptrdiff_t>(call->count()));
+      if (call->alone() && call->count() > 1)
+        call->finish(ingest_status::stored, got.results);
+      else
+        call->restore({from, to});
+      from = to;
+    }
+    return std::make_shared<fresh_batch>(
+        fresh_batch{.made = {},
+                    .events = {},
+                    .distributed = got.distributed,
+                    .too_costly = true});
+  }
+
+  void observe_costs(const std::vector<new_event>& events,
+                     const std::vector<ingest_result>& results) {
+    if (counters->costs.all_ordinary()
+        && std::ranges::all_of(results, [](const auto& one) {
+             return one.deliveries <= ingest_costs::ordinary;
+           }))
+      return;
+    struct sums {
+      std::int64_t events = 0;
+      std::int64_t deliveries = 0;
+    };
+    std::unordered_map<std::string_view, sums> tenants;
+    for (std::size_t i = 0; i < events.size(); ++i) {
+      auto& of = tenants[events[i].tenant];
+      ++of.events;
+      of.deliveries += results[i].deliveries;
+    }
+    for (const auto& [tenant, of] : tenants)
+      counters->costs.observe(std::string{tenant}, of.deliveries / of.events);
   }
 
   /// What the reader would have to read else.
@@ -100,19 +152,20 @@ struct ingest_store_state {
     }
   }
 
-  store::ingested write(const std::vector<new_event>& events) {
+  store::ingested write(const std::vector<new_event>& events,
+                        std::int64_t max_work = 0) {
     const auto began = std::chrono::steady_clock::now();
-    auto results = ingester->ingest_and_tell(events);
+    auto results = ingester->ingest_and_tell(events, max_work);
     counters->meters.ingest.commit.observe(std::chrono::steady_clock::now()
                                            - began);
     return results;
   }
 
-  void record(const ingest_batch& calls, const std::vector<new_event>& events) {
+  void record(const ingest_batch& calls, const std::vector<new_event>& events,
+              time_point began) {
     auto& to = counters->meters;
-    const auto now = std::chrono::steady_clock::now();
     for (const auto& call : calls)
-      to.store.wait.observe(now - call->since());
+      to.store.wait.observe(began - call->since());
     to.ingest.batch.observe(events.size());
     for (const auto& one : events)
       to.ingest.payload.observe(one.payload.size());

@@ -26,6 +26,9 @@ struct ingester_state {
   using duration = time_point::duration;
   /// On Citus a commit costs several statements for each shard.
   static constexpr std::chrono::milliseconds citus_linger{250};
+  /// How long the regular stores are all busy before the reserve is used.
+  static constexpr std::chrono::milliseconds reserve_after{20};
+  using connection = ingest_queue::connection;
 
   explicit ingester_state(ingester_ptr owner) : self{owner} {}
 
@@ -43,42 +46,69 @@ struct ingester_state {
       if (waiting > 0 && !since)
         since = self->clock().now();
       const auto wait = waiting == 0 ? duration::max() : lingers(waiting);
-      if (wait <= duration{0})
-        commit_some();
-      else if (options.inbox->tell_at(waiting == 0 ? 1 : enough())) {
+      if (wait <= duration{0}) {
+        if (!commit_some(connection::regular))
+          return;
+      } else if (options.inbox->tell_at(waiting == 0 ? 1 : enough())) {
         if (waiting > 0)
           wake_in(wait);
         return;
       }
     }
+    use_reserve();
   }
 
-  void commit_some() {
-    auto store = idle.back();
-    idle.pop_back();
-    auto batch = options.inbox->take(options.most);
-    if (!ingest_inbox::is_large(batch))
-      options.counters->ingests = ++under_way;
-    since.reset();
-    const auto calls = batch;
+  /// It polls, since the inbox tells of the number of events, not of tenants.
+  void use_reserve() {
+    if (!options.reserve || reserve_is_busy)
+      return;
+    const auto left = last_began + (distributed ? citus_linger : reserve_after)
+                      - self->clock().now();
+    if (left > duration{0})
+      wake_in(left);
+    else if (!commit_some(connection::reserve))
+      wake_in(reserve_after / 2);
+  }
+
+  bool commit_some(connection by) {
+    const auto calls = options.inbox->take(self, by, options.most);
+    if (calls.empty())
+      return false;
     const auto began = self->clock().now();
-    auto asked = watch.ask(self, options.patience, store, atom::ingest_v,
-                           std::move(batch));
+    const bool is_regular = by == connection::regular;
+    const auto store = is_regular ? idle.back() : *options.reserve;
+    if (is_regular) {
+      idle.pop_back();
+      since.reset();
+      last_began = began;
+    } else {
+      reserve_is_busy = true;
+    }
+    const bool is_counted = is_regular && !ingest_queue::is_large(calls);
+    if (is_counted)
+      options.counters->ingests = ++under_way;
+    auto asked =
+        watch.ask(self, options.patience, store, atom::ingest_v, calls);
     const auto id = asked.id();
     asked.then(
-        [this, store, id, began, calls](const fresh_ptr& made) {
+        [this, store, id, began, calls, is_counted](const fresh_ptr& made) {
           watch.done(id);
-          freed(store, calls);
+          options.inbox->release(self, calls, made->too_costly);
+          freed(store, is_counted);
           distributed = made->distributed;
-          if (!ingest_inbox::is_large(calls))
+          if (made->too_costly)
+            return commit();
+          if (is_counted)
             remember(calls, self->clock().now() - began);
           committed(made);
         },
-        [this, store, calls, id](const caf::error& fault) {
+        [this, store, calls, id, is_counted](const caf::error& fault) {
           watch.done(id);
-          freed(store, calls);
+          options.inbox->release(self, calls, false);
+          freed(store, is_counted);
           failed(calls, fault);
         });
+    return true;
   }
 
   /// How long what waits may wait for more.
@@ -99,7 +129,8 @@ struct ingester_state {
   }
 
   void remember(const ingest_batch& calls, duration took) {
-    last_took = took;
+    // After one tenant's long commit, others must not wait for half of that.
+    last_took = std::min<duration>(took, 2 * reserve_after);
     last_events = 0;
     // Those that have waited are committed with the callers' next events.
     // Otherwise two groups of callers would keep taking turns.
@@ -121,11 +152,13 @@ struct ingester_state {
     self->delayed_send(self, wait, atom::tick_v);
   }
 
-  void freed(const ingest_store_actor& store, const ingest_batch& calls) {
-    options.inbox->release(calls);
-    if (!ingest_inbox::is_large(calls))
+  void freed(const ingest_store_actor& store, bool was_counted) {
+    if (was_counted)
       options.counters->ingests = --under_way;
-    idle.push_back(store);
+    if (options.reserve && store == *options.reserve)
+      reserve_is_busy = false;
+    else
+      idle.push_back(store);
   }
 
   void committed(const fresh_ptr& made) {
@@ -156,6 +189,8 @@ struct ingester_state {
   duration last_took{0};           ///< the same
   std::optional<time_point> since; ///< what waits was first seen
   std::optional<time_point> timer;
+  time_point last_began; ///< the latest commit on a regular store
+  bool reserve_is_busy = false;
   bool distributed = false;
 };
 
@@ -182,8 +217,9 @@ ingester_actor spawn_ingester(caf::actor_system& system,
                               ingester_options options,
                               std::vector<ingest_store_actor> stores) {
   const auto inbox = options.inbox;
+  auto counters = options.counters;
   auto out = system.spawn(ingester, std::move(options), std::move(stores));
-  inbox->open(out);
+  inbox->open(out, std::move(counters));
   return out;
 }
 

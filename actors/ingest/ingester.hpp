@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace postrider::actors {
@@ -27,6 +28,8 @@ struct ingester_options {
   /// How long a commit may take before its calls are answered as unknown. The
   /// store ends the statement after the same time, if it can.
   std::chrono::milliseconds patience{15'000};
+  /// One more store, for tenants that would wait behind the commits of others.
+  std::optional<ingest_store_actor> reserve;
   log_sink log;
   counters_ptr counters;
   /// Tells the other nodes that something was committed.

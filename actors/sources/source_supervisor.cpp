@@ -171,7 +171,8 @@ void source_supervisor::renew(const source_settings& source,
                                one.counts,
                                options_.log,
                                plan.open_reader,
-                               options_.database_url},
+                               options_.database_url,
+                               options_.counters},
         deadline);
   }
   one.worker->extend(deadline);

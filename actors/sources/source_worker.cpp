@@ -109,6 +109,13 @@ private:
   void relay_until_stopped() {
     sources::ingest_port ingest{std::bind_front(&state::admit, this),
                                 std::bind_front(&state::submit, this)};
+    ingest.work_of = [this](const std::string& tenant) {
+      return options_.counters->costs.of(tenant);
+    };
+    ingest.on_throttled = [this](const std::string& tenant) {
+      options_.counters->throttled.note(tenant,
+                                        shared_resource::ingest_connections);
+    };
     const auto reader = open_reader(ingest);
     use_reader(reader);
     if (!may_continue())

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/counters.hpp"
 #include "actors/log.hpp"
 #include "ingest/pipeline.hpp"
 #include "sources/outbox/relay.hpp"
@@ -32,6 +33,7 @@ public:
     log_sink log;
     reader_factory open_reader;
     std::string database_url = {}; ///< Postrider's own
+    counters_ptr counters = std::make_shared<actors::counters>();
   };
 
   /// The thread ends by itself at `deadline`, unless that is extended.

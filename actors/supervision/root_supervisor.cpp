@@ -159,9 +159,11 @@ struct root_state {
     for (std::size_t i = 0; i < options.ingest_connections; ++i)
       stores.push_back(
           watch(spawn_ingest_store(system, ingest), part::service));
-    ingester =
-        watch(spawn_ingester(system, options.ingester, std::move(stores)),
-              part::service);
+    auto how = options.ingester;
+    if (!stores.empty())
+      how.reserve = watch(spawn_ingest_store(system, ingest), part::service);
+    ingester = watch(spawn_ingester(system, std::move(how), std::move(stores)),
+                     part::service);
     std::vector<query_store_actor> queries;
     const auto catalog = store.pooled_in(store::connection_pool::make(1));
     for (std::size_t i = 0; i < options.query_connections; ++i)

@@ -16,15 +16,6 @@ constexpr std::chrono::milliseconds rate_limit_pause = 100ms;
 /// Also after a failure, or at a locked row.
 constexpr std::chrono::milliseconds quota_pause = 1s;
 
-bool has_several_tenants(const source_settings& source) {
-  const auto& selectors = source.queue.mapping.tenant;
-  return is_queue(source.kind)
-             ? !selectors.empty()
-                   && selectors.front().from
-                          != message_selector::origin::constant
-             : !source.columns.tenant.empty();
-}
-
 std::chrono::milliseconds pause_after(const batch_outcome& outcome) {
   if (outcome.state == source_state::running)
     return 0ms;
@@ -59,8 +50,9 @@ bool parked_tenants::add(const batch_outcome& stopped, time_point now) {
   if (!stopped.limit || max_bytes_ == 0 || !rows_->is_available())
     return false;
   const auto& tenant = stopped.limit->tenant;
+  // A turn before the next batch would find nothing parked, and end the wait.
   if (tenants_.emplace(tenant, waiting_tenant{now, stopped.error}).second)
-    schedule(tenant, pause_after(stopped), now);
+    schedule(tenant, std::max(pause_after(stopped), rate_limit_pause), now);
   return true;
 }
 

@@ -1,7 +1,9 @@
 #include "sources/outbox/publish_rows.hpp"
 
+#include "core/limits/ingest_costs.hpp"
 #include "sources/queue/message_event.hpp"
 
+#include <unordered_map>
 #include <utility>
 
 namespace postrider::sources {
@@ -54,7 +56,43 @@ void apply_results(std::span<const ingest_result> results,
   }
 }
 
+/// Limits the work that each tenant has in one commit.
+class work_shares {
+public:
+  work_shares(const ingest_port& ingest, const source_settings& source)
+      : ingest_{ingest},
+        limit_{(has_several_tenants(source) ? 2 : 32)
+               * ingest_costs::short_commit} {}
+
+  /// A tenant's first event always fits.
+  bool add(const std::string& tenant) {
+    const auto work = ingest_.work_of ? ingest_.work_of(tenant) : 0;
+    if (work <= ingest_costs::ordinary)
+      return true;
+    const auto sum = used_[tenant] += work;
+    if (sum == work || sum <= limit_)
+      return true;
+    if (ingest_.on_throttled)
+      ingest_.on_throttled(tenant);
+    return false;
+  }
+
+private:
+  const ingest_port& ingest_;
+  std::int64_t limit_;
+  std::unordered_map<std::string, std::int64_t> used_;
+};
+
 } // namespace
+
+bool has_several_tenants(const source_settings& source) {
+  const auto& selectors = source.queue.mapping.tenant;
+  return is_queue(source.kind)
+             ? !selectors.empty()
+                   && selectors.front().from
+                          != message_selector::origin::constant
+             : !source.columns.tenant.empty();
+}
 
 batch_outcome publish_rows(std::span<const store::outbox_row> rows,
                            const source_settings& source,
@@ -63,6 +101,7 @@ batch_outcome publish_rows(std::span<const store::outbox_row> rows,
   batch_outcome out;
   std::vector<new_event> events;
   std::vector<submitted_row> submitted;
+  work_shares shares{ingest, source};
   events.reserve(rows.size());
   for (const auto& row : rows) {
     auto converted = is_queue(source.kind)
@@ -78,6 +117,11 @@ batch_outcome publish_rows(std::span<const store::outbox_row> rows,
         break;
     } else if (ingest.is_parked && ingest.is_parked(event->tenant)) {
       out.rows.emplace_back().parked_for = std::move(event->tenant);
+    } else if (!shares.add(event->tenant)) {
+      stop_at_limit(out, out.rows.size(), {event->tenant, false},
+                    "share of a commit, since its events are expensive");
+      out.state = source_state::running;
+      break;
     } else if (!ingest.admit(event->tenant)) {
       stop_at_limit(out, out.rows.size(), {event->tenant, false},
                     "rate limit (ingest_rate)");

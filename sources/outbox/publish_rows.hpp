@@ -22,6 +22,10 @@ struct ingest_port {
       submit;
   /// Whether the tenant has parked rows, which its later ones must not pass.
   std::function<bool(const std::string& tenant)> is_parked = {};
+  /// The estimated work for one of its events; see `ingest_costs`.
+  std::function<std::int64_t(const std::string& tenant)> work_of = {};
+  /// Called when a tenant's rows wait because of their work.
+  std::function<void(const std::string& tenant)> on_throttled = {};
 };
 
 /// The row is published, unless it has failed, is skipped or has to be parked.
@@ -33,7 +37,7 @@ struct row_outcome {
   std::string parked_for = {}; ///< its tenant, if that `is_parked`
 };
 
-/// The rate limit or quota that a row has to wait for.
+/// The rate limit, quota or share that a row has to wait for.
 struct tenant_limit {
   std::string tenant;
   bool is_quota = false;
@@ -43,11 +47,13 @@ struct batch_outcome {
   /// For a prefix of the rows; the others have to be offered again. In a strict
   /// source only the last one can be a failure.
   std::vector<row_outcome> rows;
-  /// `throttled` or `failing` if the next row has to wait.
+  /// `throttled` or `failing` if the next row has to wait for some time.
   source_state state = source_state::running;
   std::string error = {};
-  std::optional<tenant_limit> limit = {}; ///< if that is why it is `throttled`
+  std::optional<tenant_limit> limit = {}; ///< if that is why it stopped
 };
+
+bool has_several_tenants(const source_settings& source);
 
 /// Publishes rows in their order, in one commit, or none if no row can be
 /// published.

@@ -221,8 +221,9 @@ void relay::publish_parked(const parked_tenants::turn& turn) {
   const auto rows = parking.first(turn.tenant, limits);
   auto source = options_.source;
   source.strict = source.strict || rows.size() > room; // at most one failure
-  auto outcome = publish_rows(rows, source, options_.rules,
-                              {ingest_.admit, ingest_.submit});
+  auto ingest = ingest_;
+  ingest.is_parked = {};
+  auto outcome = publish_rows(rows, source, options_.rules, ingest);
   if (rows.empty() && parking.size_of(turn.tenant).rows == size_before) {
     outcome.state = source_state::throttled;
     outcome.error =

@@ -25,7 +25,8 @@ constexpr pg::statement ingest_batch{"ingest", POSTRIDER_INGESTED R"(
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
          $11::text[], $12::text[], $13::text[], $14::timestamptz[],
          $15::bool, $16::text[], $17::timestamptz[], $18::timestamptz[],
-         $19::text[], $20::bool[], payload_lifetimes => $21::int4[])
+         $19::text[], $20::bool[], payload_lifetimes => $21::int4[],
+         max_work => nullif($22::int8, 0)::int4)
        order by ordinal)"};
 
 // The lighter function for a lone event without delivery options.
@@ -42,7 +43,8 @@ constexpr pg::statement ingest_rows{"ingest_rows", POSTRIDER_INGESTED R"(
          $1::text[], $2::text[], $3::text[], $4::bytea[], $5::text[],
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
          $11::text[], $12::text[], $13::text[], $14::timestamptz[],
-         $15::bool, $16::text[], $17::bool)
+         $15::bool, $16::text[], $17::bool,
+         max_work => nullif($18::int8, 0)::int4)
        order by ordinal)"};
 
 #undef POSTRIDER_INGESTED
@@ -65,6 +67,7 @@ ingest_result::status status_of(std::string_view word) {
       {"not_one_receiver", status::not_one_receiver},
       {"unknown_endpoint", status::not_one_receiver},
       {"deferred", status::deferred},
+      {"too_costly", status::deferred},
       {"older_node", status::older_node}};
   for (const auto& [name, value] : words)
     if (name == word)
@@ -113,12 +116,13 @@ public:
       : link_{std::move(where), {.application_name = "postrider ingest"}},
         workers_{link_, {.application_name = "postrider ingest"}} {}
 
-  ingested ingest(std::span<const new_event> batch, bool tell) {
+  ingested ingest(std::span<const new_event> batch, bool tell,
+                  std::int64_t max_work) {
     if (batch.empty())
       return {};
     // On Citus a commit can return before every worker shows its rows.
     const bool distributed = link_.distributed();
-    const auto rows = write(batch, tell && !distributed);
+    const auto rows = write(batch, tell && !distributed, max_work);
     if (rows.size() != static_cast<int>(batch.size()))
       throw error{
           error::kind::broken,
@@ -138,6 +142,9 @@ public:
           && rows.bytes(row, 0) == "unknown_endpoint")
         result.unknown_endpoint = std::exchange(result.deliveries, 0);
     }
+    if (rows.bytes(0, 0) == "too_costly")
+      for (auto& result : out)
+        all.excess_work.push_back(std::exchange(result.deliveries, 0));
     if (std::ranges::any_of(out, [](const auto& one) {
           return one.what == ingest_result::status::duplicate;
         })) {
@@ -158,14 +165,18 @@ public:
   }
 
 private:
-  pg::rows write(std::span<const new_event> batch, bool tell) {
+  pg::rows write(std::span<const new_event> batch, bool tell,
+                 std::int64_t max_work) {
     auto given = ingest_parameters(batch, tell);
     if (const auto rule = batch.front().rule; rule != batch_rule::independent)
-      return run_batch(ingest_rows, given.boolean(rule == batch_rule::strict));
+      return run_batch(
+          ingest_rows,
+          given.boolean(rule == batch_rule::strict).int8(max_work));
     const bool has_options = std::ranges::any_of(batch, has_delivery_options);
-    if (batch.size() == 1 && !has_options)
+    if (batch.size() == 1 && !has_options && max_work == 0)
       return link_.run(ingest_one, given);
     add_delivery_options(given, batch);
+    given.int8(max_work);
     // Citus workers have no endpoints and no scheduled deliveries.
     return has_options ? link_.run(ingest_batch, given)
                        : run_batch(ingest_batch, given);
@@ -185,11 +196,12 @@ ingester::ingester(database where)
 ingester::~ingester() = default;
 
 std::vector<ingest_result> ingester::ingest(std::span<const new_event> batch) {
-  return impl_->ingest(batch, false).results;
+  return impl_->ingest(batch, false, 0).results;
 }
 
-ingested ingester::ingest_and_tell(std::span<const new_event> batch) {
-  return impl_->ingest(batch, true);
+ingested ingester::ingest_and_tell(std::span<const new_event> batch,
+                                   std::int64_t max_work) {
+  return impl_->ingest(batch, true, std::min<std::int64_t>(max_work, 1 << 30));
 }
 
 } // namespace postrider::store

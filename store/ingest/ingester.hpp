@@ -18,6 +18,10 @@ struct ingested {
   /// What there is to deliver of it, unless that is more than 1024 in all.
   std::vector<fresh_delivery> made;
   bool distributed = false; ///< the database is on Citus
+  /// Empty unless the batch needed more than `max_work`. Then nothing was
+  /// stored, every result is `deferred`, and this has at least how much work
+  /// each event needs.
+  std::vector<std::int64_t> excess_work;
 };
 
 /// Accepts events through `postrider.ingest_events`, the function behind
@@ -31,8 +35,10 @@ public:
   ~ingester();
 
   std::vector<ingest_result> ingest(std::span<const new_event> batch);
-  /// The same, and tells the deliveries that were made.
-  ingested ingest_and_tell(std::span<const new_event> batch);
+  /// The same, and tells the deliveries that were made. `max_work` is in the
+  /// unit of `ingest_costs`; 0 is no limit.
+  ingested ingest_and_tell(std::span<const new_event> batch,
+                           std::int64_t max_work = 0);
 
 private:
   class impl;

@@ -3,6 +3,7 @@ postrider_test(actors_test UNITE LABEL unit
     breaker/breaker_test.cpp breaker/breaker_trial_test.cpp breaker/breaker_limits_test.cpp
     partition/flight_board_test.cpp
     workers/http_worker_test.cpp
+    ingest/ingest_queue_test.cpp
     ingest/ingester_test.cpp
     meters_test.cpp
     leases/node_leaving_test.cpp

@@ -34,6 +34,29 @@ class TableCases(ParkingCases):
 
 
 class Polled(TableCases, SourceCase):
+    def test_a_tenant_with_many_endpoints_lets_other_rows_pass(self):
+        self.start_shared().stop()
+        sql(self.db, """
+            with made as (
+              insert into postrider.endpoint (public_id, tenant, url, partition)
+              select gen_random_uuid(), 'free', %s, 0
+              from generate_series(1, 1000) returning id
+            ), paused as (
+              insert into postrider.endpoint_health
+                (endpoint, partition, paused)
+              select id, 0, true from made)
+            insert into postrider.subscription (tenant, pattern, endpoint)
+            select 'free', '*', id from made""", self.origin)
+        self.produce("free", numbers(0, 60))
+        self.produce("acme", ["0"])
+        self.start_shared()
+        self.await_payloads("free", numbers(0, 60))
+        self.eventually(self.pending, [])
+        tenants = [row[0] for row in sql(
+            self.db,
+            "select tenant from postrider.event order by first_delivery")]
+        self.assertLess(tenants.index("acme"), 60)
+
     def test_a_new_owner_knows_which_quotas_are_used_up(self):
         limits = {"month": {"monthly_events": 2}, "day": {"daily_bytes": 2}}
         node = self.start("")

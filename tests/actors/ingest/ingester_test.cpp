@@ -180,7 +180,7 @@ TEST_F(Ingester, IsToldAgainOfACrowdThatGrows) {
                 [](atom::tick) {}, [](atom::again) {}};
       },
       &told));
-  inbox.open(taker);
+  inbox.open(taker, std::make_shared<actors::counters>());
   for (int i = 0; i < 16; ++i)
     inbox.put(std::make_shared<actors::ingest_call>(std::vector<new_event>(1),
                                                     [](auto, const auto&) {}));
@@ -249,6 +249,29 @@ TEST_F(IngesterOfTwo, IsLeftAloneWhereCommitsAreShort) {
   }
   EXPECT_EQ(commits(), 6u);
   EXPECT_TRUE(script_.commits.empty() || other_.commits.empty());
+}
+
+TEST_F(Ingester, UsesTheReserveOnlyForAnotherTenantBehindALongCommit) {
+  store_script reserve;
+  auto with_reserve = options();
+  with_reserve.reserve = keep(system.spawn(fake_store, &reserve));
+  keep(actors::spawn_ingester(system, with_reserve, {store_}));
+  call(1);
+  settle();
+  call(1);
+  pass(50ms);
+  EXPECT_TRUE(reserve.commits.empty());
+  inbox_->put(std::make_shared<actors::ingest_call>(
+      std::vector<new_event>(1,
+                             [] {
+                               new_event other;
+                               other.tenant = "other";
+                               return other;
+                             }()),
+      [](auto, const auto&) {}));
+  pass(10ms);
+  EXPECT_EQ(reserve.commits, (std::vector<std::size_t>{1}));
+  inbox_->close();
 }
 
 // -- answers -----------------------------------------------------------------
@@ -332,11 +355,12 @@ TEST_F(Ingester, LimitsThePayloadBytesOfTheQueueAndOfEachCommit) {
           *overloaded += how == verdict::overloaded;
         }));
   };
-  for (int i = 0; i < 257; ++i)
+  for (int i = 0; i < 129; ++i)
     put_one_mib();
   EXPECT_EQ(*overloaded, 1);
   settle();
   EXPECT_EQ(script_.commits, (std::vector<std::size_t>{2}));
+  commit();
   put_one_mib();
   EXPECT_EQ(*overloaded, 1);
 }
