@@ -1,5 +1,5 @@
 -- An older node would never apply a deferred filter.
-insert into postrider.feature values ('deferred_filters', 155, false);
+insert into postrider.feature values ('deferred_filters', 157, false);
 
 drop function postrider.find_routes, postrider.route_events,
   postrider.ingest_events;
