@@ -2,16 +2,27 @@
 
 namespace postrider::actors {
 
+namespace {
+
+std::size_t content_size(const event_content& event) {
+  auto size = event.payload->size();
+  for (const auto& [name, value] : event.headers)
+    size += name.size() + value.size();
+  return size;
+}
+
+} // namespace
+
 void recent_events::add(std::span<const event_ptr> events) {
   for (const auto& one : events) {
     if (!known_.try_emplace(one->id, one).second)
       continue;
     order_.push_back(one->id);
-    bytes_ += one->payload->size();
+    bytes_ += content_size(*one);
   }
   while (order_.size() > most || bytes_ > most_bytes) {
     const auto oldest = known_.find(order_.front());
-    bytes_ -= oldest->second->payload->size();
+    bytes_ -= content_size(*oldest->second);
     known_.erase(oldest);
     order_.pop_front();
   }

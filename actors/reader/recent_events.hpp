@@ -14,12 +14,12 @@ namespace postrider::actors {
 class recent_events {
 public:
   static constexpr std::size_t most = 4'000;
-  static constexpr std::size_t most_bytes = 4 << 20; ///< of payloads
+  static constexpr std::size_t most_bytes = 4 << 20;
 
   void add(std::span<const event_ptr> events);
   /// Null when it is not here, or no more.
   event_ptr find(const uuid& id) const;
-  /// Of their payloads.
+  /// Of their payloads and headers.
   std::size_t bytes() const noexcept { return bytes_; }
 
 private:

@@ -3,6 +3,7 @@ import base64
 import hmac
 import http.server
 import json
+import re
 import threading
 import unittest
 
@@ -33,13 +34,14 @@ class RequestMemoryTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         db = cls.enterClassContext(migrated_database())
-        cls.api, _ = cls.enterClassContext(
+        cls.api, cls.admin = cls.enterClassContext(
             node(db, "delivery.window_bytes=8MiB"))
 
     def setUp(self):
         self.server = self.enterContext(Server(("127.0.0.1", 0), Handler))
         self.server.requests, self.server.released = [], threading.Event()
-        threading.Thread(target=self.server.serve_forever, args=(0.01,)).start()
+        threading.Thread(target=self.server.serve_forever,
+                         args=(0.01,)).start()
         self.addCleanup(self.server.shutdown)
         self.addCleanup(self.server.released.set)
 
@@ -102,6 +104,17 @@ class RequestMemoryTest(unittest.TestCase):
         self.publish("batched", payloads)
         items = json.loads(self.await_bodies("/", 1)[0])
         self.assertEqual([item["data"] for item in items], payloads)
+
+    def test_the_cache_of_recent_events_counts_their_headers(self):
+        def cached():
+            metrics = self.admin.request("GET", "/metrics").body
+            return float(re.search(rb"^postrider_recent_events_bytes (.+)",
+                                   metrics, re.MULTILINE)[1])
+        self.endpoint("headers", "/")
+        poll(lambda: self.api.call("POST", "/v1/events", {
+            "tenant": "headers", "type": "a.b", "payload": 1,
+            "headers": {f"x-{i}": PAYLOAD for i in range(50)}
+        }) and cached() > 1 << 20)
 
     def test_runs_of_constants_are_rendered_as_written(self):
         body = {"a": 1, 'b"': [2, {}], "c": "${payload}", "d": None, "e": "$",
