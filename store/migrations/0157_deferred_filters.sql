@@ -1101,16 +1101,36 @@ set search_path = postrider, pg_temp
 set plan_cache_mode = force_custom_plan
 set enable_seqscan = off
 set enable_bitmapscan = off
+set enable_hashjoin = off
+set enable_mergejoin = off
 set jit = off as $$
+declare
+  due_ids bigint[];
+  deferred bigint[];
 begin
   if not pg_try_advisory_xact_lock(7305452060) then
     return 0;
   end if;
   -- A locked row is being cancelled.
-  return queue_scheduled(array(
+  due_ids := array(
     select id from scheduled_delivery
     where tenant is null and due_at between (select schedule_floor()) and now()
-    order by due_at, id limit chunk for update skip locked));
+    order by due_at, id limit chunk for update skip locked);
+  -- None may pass its tenant's deferred deliveries.
+  with waiting as materialized (
+    select e.tenant, array_agg(s.id) as ids
+    from scheduled_delivery as s join endpoint as e on e.id = s.endpoint
+    where s.id = any(due_ids) and can_wait(e.filter_cost, e.group_id)
+    group by e.tenant
+  ), moved as (
+    update scheduled_delivery as s set tenant = w.tenant
+    from (select * from waiting where has_deferred(tenant) offset 0) as w
+    where s.id = any(w.ids) returning s.id)
+  select array_agg(id) into deferred from moved;
+  if deferred is not null then
+    due_ids := array(select unnest(due_ids) except select unnest(deferred));
+  end if;
+  return queue_scheduled(due_ids);
 end $$;
 
 create or replace function postrider.apply_stored_filters(

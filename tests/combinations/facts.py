@@ -30,7 +30,7 @@ def subscribes(settings, event):
     return (any(fnmatchcase(event.type, name) for name in settings["types"])
             and all(values[part] in allowed
                     for part, pattern in (settings["filter"] or {}).items()
-                    for allowed in pattern.values()))
+                    for name, allowed in pattern.items() if name != "pad"))
 
 
 def retry_option(settings, name, default):

@@ -11,6 +11,7 @@ from datetime import datetime, timezone
 import psycopg2
 from aged_events import backdate, make_day
 from facts import subscribes
+from harness import poll, sql
 from observations import Event
 from settings import SOURCES, TYPES
 
@@ -34,6 +35,11 @@ def public_id(event_uuid):
                             for at in range(125, -1, -5))
 
 
+def has_slow_event(step):
+    return step.get("seed", 1) % 16 == 0 and not step.keys() & {
+        "deliver_in", "open_for", "provider", "large"}
+
+
 def random_event(rng, name, step, position):
     key, type_, account = map(rng.choice, ("abcdef", TYPES, "xxy"))
     note = "poison" if rng.random() < 0.15 else "x" * rng.choice([0, 9, 600])
@@ -42,9 +48,11 @@ def random_event(rng, name, step, position):
         key, type_, account = "a", "order.paid", "x"
         if position == step["count"] // 2:
             note += rng.randbytes(step["large"] // 2).hex()
+    pad = (f'"pad":[{"0," * 30_000}0],'
+           if position == 0 and has_slow_event(step) else "")
     is_json = rng.random() < 0.9 or "provider" in step
     # Parsing and serializing this JSON would change it.
-    text = (f'{{ "name":"<{name}>",  "key": "{key}", "total":1.50,\n'
+    text = (f'{{ "name":"<{name}>",  "key": "{key}", "total":1.50,{pad}\n'
             f'"note":"\\u00e9é{note}"}}' if is_json else f"\0<{name}>{note}\n")
     return Event(name, text.encode(), type_, key, account, is_json,
                  position=position)
@@ -54,6 +62,7 @@ class Producer:
     def __init__(self, cluster, seen, sources):
         self.cluster, self.seen, self.sources = cluster, seen, sources
         self.count = 0
+        self.may_have_deferred = False
         self.connection = psycopg2.connect(cluster.db)
         self.restarts = 0  # of the database, when it connected
         self.background = ThreadPoolExecutor(8)
@@ -84,6 +93,7 @@ class Producer:
 
     def publish(self, step):
         events = self.new_events(step)
+        self.may_have_deferred |= has_slow_event(step)
         if "raise_sequence_by" in step:
             last = self.cluster.get("/v1/sequence")["last"]
             call, response = self.cluster.request(
@@ -107,6 +117,19 @@ class Producer:
                     self.end_later, stack.pop_all(), connection, events, step))
         else:
             self.commit(events)
+
+    def await_filters(self):
+        """A change would apply to the deliveries that wait for filters."""
+        def is_done():
+            with self.cluster.database.in_use():
+                return not sql(self.cluster.db, """
+                    select 1 from postrider.scheduled_delivery
+                    where tenant = %s limit 1""", self.seen.tenant)
+
+        if self.may_have_deferred:
+            self.sources.await_events()
+            poll(is_done)
+            self.may_have_deferred = False
 
     def commit(self, events):
         database = self.cluster.database

@@ -11,6 +11,9 @@ PROVIDERS = ["github", "github", "basic", "token", "stripe", "shopify",
 # Where a tenant's SQS endpoints get their keys.
 GRANTS = ["web_identity", "assume_role", "file"]
 
+# It matches every event, but is a slow filter for one that has a `pad`.
+ANY_PAD = [{"exists": False}, *range(10)]
+
 # A repeated value is more likely. The runner replaces `url` with a receiver's
 # URL of that scheme, and `target` and `client_certificate` with real values.
 ENDPOINT_FIELDS = {
@@ -18,7 +21,7 @@ ENDPOINT_FIELDS = {
     "target": [{"message_id": "delivery"}, {"message_id": "event_key"},
                {"unroutable": "fail"}],
     "types": [["*"], ["*"], ["order.*"], ["order.paid", "users/*"]],
-    "filter": [None] * 4 + [{"payload": {"key": ["a", "b"]}},
+    "filter": [None] * 4 + [{"payload": {"key": ["a", "b"], "pad": ANY_PAD}},
                             {"payload": {"key": ["a", *map(str, range(300))]}},
                             {"headers": {"X-Account": ["x"]}}],
     "description": ["", "described"],

@@ -121,7 +121,9 @@ class Tenant:
     def perform(self, step):
         if step["do"] == "publish":
             self.producer.publish(step)
-        elif step["do"] == "reset_row":
+            return
+        self.producer.await_filters()
+        if step["do"] == "reset_row":
             self.sources.reset_row(step)
         elif step["do"] == "set_lifetime":
             self.call(step | {"endpoint": ""}, "PATCH",

@@ -151,6 +151,17 @@ class Deferred(NodeCase):
         poll_equal(lambda: self.arrived("one"), [1, 0])
         self.assertEqual(self.arrived("two"), [1])
 
+    def test_a_scheduled_event_does_not_pass_a_deferred_one(self):
+        self.endpoint("one", wanting(1))
+        self.endpoint("all")
+        with self.no_background_filtering():
+            self.publish(costly(0, 1))
+            soon = datetime.now(timezone.utc) + timedelta(seconds=1)
+            self.publish(cheap(1, 1), deliver_at=soon.isoformat())
+            poll_equal(lambda: self.arrived("all"), [0, 1])
+            self.assertEqual(self.deferred(), 2)
+        poll_equal(lambda: self.arrived("one"), [0, 1])
+
     def test_a_command_is_never_deferred(self):
         self.endpoint("one", wanting(1))
         self.endpoint("two", wanting(2))
