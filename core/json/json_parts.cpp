@@ -1,4 +1,4 @@
-#include "core/json/json_text.hpp"
+#include "core/json/json_parts.hpp"
 
 #include <simdjson.h>
 
@@ -13,8 +13,7 @@ namespace postrider::api {
 
 namespace {
 
-/// Steps through text that `read_json` has found to be JSON; no check is
-/// repeated here.
+/// Steps through JSON without checking it, and never leaves the text.
 class walker {
 public:
   explicit walker(std::string_view text) : text_{text} {}
@@ -24,8 +23,10 @@ public:
     while (at_ < text_.size()
            && std::string_view{" \n\r\t,:"}.find(text_[at_]) != text_.npos)
       ++at_;
-    return at_ >= text_.size();
+    return at_ >= text_.size() || text_[at_] == ']' || text_[at_] == '}';
   }
+
+  std::string_view rest() const { return text_.substr(at_); }
 
   json_value next() {
     auto start = at_;
@@ -44,6 +45,10 @@ private:
     auto from = at_ + 1;
     for (;;) {
       auto quote = text_.find('"', from);
+      if (quote == text_.npos) {
+        from = text_.size();
+        break;
+      }
       auto plain = quote;
       while (plain > from && text_[plain - 1] == '\\')
         --plain;
@@ -84,6 +89,10 @@ private:
     ++at_;
     for (std::size_t depth = 1; depth != 0;) {
       skip_plain(in_string);
+      if (at_ >= text_.size()) {
+        at_ = text_.size();
+        return;
+      }
       const char c = text_[at_++];
       if (c == '\\')
         ++at_;
@@ -102,6 +111,11 @@ private:
 
 std::string_view inside(const json_value& value) {
   return value.text.substr(1, value.text.size() - 2);
+}
+
+/// A name that is no text equals none of ours, whatever stands for it.
+std::string member_name(const json_value& key) {
+  return unescape(key).value_or("\xef\xbf\xbd");
 }
 
 } // namespace
@@ -124,24 +138,45 @@ json_kind json_kind_of(char first) {
   }
 }
 
+std::optional<json_value> json_cursor::next_element() {
+  walker walk{rest_};
+  if (walk.at_end())
+    return std::nullopt;
+  const auto value = walk.next();
+  rest_ = walk.rest();
+  return value;
+}
+
+std::optional<json_member> json_cursor::next_member() {
+  const auto key = next_element();
+  const auto value = next_element();
+  if (!key || !value || key->text.size() < 2)
+    return std::nullopt;
+  return json_member{member_name(*key), *value};
+}
+
+std::vector<json_value> first_elements(std::string_view array,
+                                       std::size_t most) {
+  std::vector<json_value> result;
+  walker walk{array.substr(array.empty() ? 0 : 1)};
+  while (result.size() < most && !walk.at_end())
+    result.push_back(walk.next());
+  return result;
+}
+
 std::vector<json_member> members_of(const json_value& object) {
   std::vector<json_member> result;
   walker walk{inside(object)};
   while (!walk.at_end()) {
     auto key = walk.next();
     walk.at_end();
-    // A name that is no text equals none of ours, whatever stands for it.
-    result.push_back({unescape(key).value_or("\xef\xbf\xbd"), walk.next()});
+    result.push_back({member_name(key), walk.next()});
   }
   return result;
 }
 
 std::vector<json_value> elements_of(const json_value& array) {
-  std::vector<json_value> result;
-  walker walk{inside(array)};
-  while (!walk.at_end())
-    result.push_back(walk.next());
-  return result;
+  return first_elements(array.text, array.text.size());
 }
 
 std::optional<std::string> unescape(const json_value& string) {

@@ -1,7 +1,9 @@
 #include "core/json/json_text.hpp"
 
 #include "core/json/json_place.hpp"
+#include "core/json/json_scan.hpp"
 #include "core/json/json_tame.hpp"
+#include "core/large_payload.hpp"
 #include "core/text_encoding.hpp"
 #include "core/utf8.hpp"
 
@@ -31,10 +33,17 @@ error_code judge(std::string_view text, bool padded) {
   // Newer versions of simdjson would skip it.
   if (without_bom(text).size() != text.size())
     return error_code::TAPE_ERROR;
-  // Its memory is kept: some 15 times the largest text of the thread.
-  thread_local simdjson::dom::parser parser;
-  return as_number_error(
-      parser.parse(text.data(), text.size(), !padded).error());
+  const auto parse = [&](simdjson::dom::parser& parser) {
+    return as_number_error(
+        parser.parse(text.data(), text.size(), !padded).error());
+  };
+  // A parser keeps its memory, up to 15 times the largest text.
+  if (is_large_payload(text.size())) {
+    simdjson::dom::parser own;
+    return parse(own);
+  }
+  thread_local simdjson::dom::parser shared;
+  return parse(shared);
 }
 
 std::string_view describe(error_code error) {
@@ -115,6 +124,32 @@ json_fault explain(error_code error, std::string_view text) {
   return {place, describe(error)};
 }
 
+/// For a text whose DOM could take hundreds of megabytes.
+std::optional<json_fault> find_fault_by_scan(std::string_view text) {
+  if (!simdjson::validate_utf8(text.data(), text.size()))
+    return explain(error_code::UTF8_ERROR, text);
+  const auto error = scan_json(std::string{text});
+  if (!error)
+    return std::nullopt;
+  if (error->is_too_deep || !encoding_error(text).empty())
+    return explain(error_code::DEPTH_ERROR, text);
+  const auto what = dialect_error(text, error->offset);
+  return json_fault{error->offset, what.empty() ? "invalid JSON syntax" : what};
+}
+
+std::optional<json_fault> find_fault(std::string_view text, std::size_t slack) {
+  if (text.size() > std::size_t{4} << 20)
+    return find_fault_by_scan(text);
+  auto error = judge(text, slack >= simdjson::SIMDJSON_PADDING);
+  if (error == error_code::NUMBER_ERROR || error == error_code::STRING_ERROR) {
+    const auto tame = tame_json(text);
+    error = judge(tame, false);
+    if (error)
+      return explain(error, tame);
+  }
+  return error ? std::optional{explain(error, text)} : std::nullopt;
+}
+
 } // namespace
 
 std::string_view encoding_error(std::string_view text) {
@@ -132,15 +167,8 @@ std::string_view encoding_error(std::string_view text) {
 
 std::variant<json_value, json_fault> read_json(std::string_view text,
                                                std::size_t slack) {
-  auto error = judge(text, slack >= simdjson::SIMDJSON_PADDING);
-  if (error == error_code::NUMBER_ERROR || error == error_code::STRING_ERROR) {
-    auto tame = tame_json(text);
-    error = judge(tame, false);
-    if (error)
-      return explain(error, tame);
-  }
-  if (error)
-    return explain(error, text);
+  if (const auto fault = find_fault(text, slack))
+    return *fault;
   text.remove_prefix(text.find_first_not_of(space));
   text.remove_suffix(text.size() - 1 - text.find_last_not_of(space));
   return json_value{json_kind_of(text.front()), text};

@@ -69,6 +69,26 @@ struct validation_limit : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// Each value takes 80 bytes in a `json_tree`. The payloads that SQL takes are
+/// too small to reach this limit.
+bool has_too_many_values(std::string_view json) {
+  constexpr std::size_t max_values = 1'000'000;
+  if (json.size() <= 2 * max_values)
+    return false;
+  std::size_t count = 0;
+  bool in_string = false;
+  for (std::size_t at = 0; at < json.size() && count <= max_values; ++at) {
+    const char c = json[at];
+    if (c == '\\')
+      ++at;
+    else if (c == '"')
+      in_string = !in_string;
+    else if (!in_string && (c == ',' || c == '[' || c == '{'))
+      ++count;
+  }
+  return count > max_values;
+}
+
 /// Validates one payload. It charges exactly the steps that the SQL function
 /// `schema_walk` does, so both reach a limit on the same payloads. The charges
 /// follow the cost in SQL, where reading a nested value copies it.
@@ -352,6 +372,8 @@ std::shared_ptr<const payload_rules> payload_rules::read(std::string text) {
 
 std::optional<schema_mismatch>
 payload_rules::judge(std::string_view json) const {
+  if (has_too_many_values(json))
+    return schema_mismatch{{}, {}, "has too many values to validate"};
   const json_tree payload{json};
   if (!payload.fits())
     return schema_mismatch{{},

@@ -1,6 +1,6 @@
 #include "sources/webhook/adyen.hpp"
 
-#include "core/json/json_text.hpp"
+#include "core/json/json_parts.hpp"
 #include "sources/webhook/form.hpp"
 
 #include <algorithm>
@@ -31,7 +31,7 @@ public:
     const auto list = member(body, "notificationItems");
     if (list.kind != api::json_kind::array)
       return {};
-    const auto entries = api::elements_of(list);
+    const auto entries = api::first_elements(list.text, max_adyen_items + 1);
     if (entries.size() > max_adyen_items)
       return {};
     std::vector<adyen_item> out;
@@ -53,12 +53,14 @@ public:
 private:
   api::json_value member(const api::json_value& object, std::string_view name) {
     api::json_value out;
-    if (object.kind == api::json_kind::object)
-      for (const auto& [key, value] : api::members_of(object))
-        if (key == name) {
-          is_ambiguous_ = is_ambiguous_ || !out.text.empty();
-          out = value;
-        }
+    if (object.kind != api::json_kind::object)
+      return out;
+    api::json_cursor members{object.text};
+    while (const auto one = members.next_member())
+      if (one->key == name) {
+        is_ambiguous_ = is_ambiguous_ || !out.text.empty();
+        out = one->value;
+      }
     return out;
   }
 

@@ -1,10 +1,9 @@
 #include "sources/webhook/body_fields.hpp"
 
+#include "core/json/json_parts.hpp"
 #include "core/text_encoding.hpp"
 #include "sources/webhook/form.hpp"
 #include "sources/webhook/header_values.hpp"
-
-#include <algorithm>
 
 namespace postrider::webhook {
 
@@ -21,10 +20,12 @@ std::string body_fields::get(std::string_view path) {
   while (!path.empty()) {
     if (value.kind != json_kind::object)
       return {};
-    const auto members = api::members_of(value);
-    const auto found = std::ranges::find(members, take_until(path, '.'),
-                                         &api::json_member::key);
-    if (found == members.end())
+    const auto name = take_until(path, '.');
+    api::json_cursor members{value.text};
+    auto found = members.next_member();
+    while (found && found->key != name)
+      found = members.next_member();
+    if (!found)
       return {};
     value = found->value;
   }

@@ -2,6 +2,7 @@
 
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/json/json_parts.hpp"
 #include "core/text_encoding.hpp"
 #include "sources/webhook/adyen.hpp"
 #include "sources/webhook/body_fields.hpp"
@@ -71,11 +72,13 @@ std::optional<identity> identify_event_stream(const request& in) {
   const auto* list = std::get_if<api::json_value>(&parsed);
   if (!list || list->kind != api::json_kind::array)
     return std::nullopt;
-  const auto events = api::elements_of(*list);
+  api::json_cursor events{list->text};
+  std::size_t count = 0;
   std::optional<identity> out;
   std::string ids;
-  for (const auto& event : events) {
-    body_fields fields{event.text, false};
+  while (const auto event = events.next_element()) {
+    ++count;
+    body_fields fields{event->text, false};
     identity one{fields.get("id"), fields.get("type"), std::string{untyped}};
     if (one.id.empty() || fields.get("specversion").empty())
       return std::nullopt;
@@ -84,7 +87,7 @@ std::optional<identity> identify_event_stream(const request& in) {
       one.type = "batch";
     out = std::move(one);
   }
-  if (out && events.size() > 1)
+  if (out && count > 1)
     out->id = content_id(ids);
   return out;
 }
@@ -119,11 +122,15 @@ identity identify_hubspot(const request& in) {
   if (!list || list->kind != api::json_kind::array)
     return {};
   std::string content;
-  for (const auto& event : api::elements_of(*list))
-    if (event.kind == api::json_kind::object)
-      for (const auto& [key, value] : api::members_of(event))
-        if (key != "attemptNumber")
-          content.append(key).append(":").append(value.text).append("\n");
+  api::json_cursor events{list->text};
+  while (const auto event = events.next_element()) {
+    if (event->kind != api::json_kind::object)
+      continue;
+    api::json_cursor members{event->text};
+    while (const auto one = members.next_member())
+      if (one->key != "attemptNumber")
+        content.append(one->key).append(":").append(one->value.text) += '\n';
+  }
   return {content_id(content), "batch"};
 }
 

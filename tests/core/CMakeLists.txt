@@ -22,6 +22,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     health/health_property_test.cpp
     health/health_test.cpp
     json/json_index_test.cpp
+    json/json_scan_test.cpp
     json/json_tree_test.cpp
     ordering/batch_property_test.cpp
     ordering/batch_splitter_test.cpp
