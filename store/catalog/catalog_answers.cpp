@@ -46,6 +46,16 @@ where ctid = any(array(
                      order by began_at desc offset $1 limit 1)
   order by began_at limit $2 for update skip locked)))";
 
+constexpr const char* trim_tenant_sql = R"(
+delete from postrider.kept_answer
+where ctid = any(array(
+  select ctid from postrider.kept_answer
+  where caller = $3
+    and (select exists (select from postrider.kept_answer where caller = $3
+                        offset $1::int8 / 4)
+            and exists (select from postrider.kept_answer offset $1::int8))
+  order by began_at limit $2 for update skip locked)))";
+
 std::string packed(const kept_answer& answer) {
   nlohmann::json head{{"status", answer.status}};
   for (const auto& [name, value] : answer.headers)
@@ -67,7 +77,7 @@ kept_answer unpacked(const std::string& text) {
 call_state begin_call(catalog& db, const call_key& call) {
   const auto box = box_in_force(db.state().keys);
   if (++db.state().calls_begun % calls_between_trims == 0)
-    trim_answers(db, kept_answer::most, 2 * calls_between_trims);
+    trim_answers(db, kept_answer::most, 2 * calls_between_trims, call.caller);
   return db.state().link.run([&](transaction& work) -> call_state {
     const std::chrono::seconds lifetime = kept_answer::lifetime;
     const std::chrono::seconds patience = kept_answer::patience;
@@ -109,9 +119,12 @@ void forget_call(catalog& db, const call_key& call) {
   });
 }
 
-void trim_answers(catalog& db, int most, int chunk) {
-  db.state().link.run(
-      [&](transaction& work) { work.exec_params0(trim_sql, most, chunk); });
+void trim_answers(catalog& db, int most, int chunk, const std::string& tenant) {
+  db.state().link.run([&](transaction& work) {
+    if (!tenant.empty())
+      work.exec_params0(trim_tenant_sql, most, chunk, tenant);
+    work.exec_params0(trim_sql, most, chunk);
+  });
 }
 
 } // namespace postrider::store

@@ -51,7 +51,9 @@ void keep_answer(catalog& db, const call_key& call, const kept_answer& answer);
 /// It came to nothing and may be made again.
 void forget_call(catalog& db, const call_key& call);
 /// Forgets the oldest of more than `most`, up to `chunk` of them.
-/// `begin_call` does so now and then.
-void trim_answers(catalog& db, int most, int chunk);
+/// `begin_call` does so now and then. If `tenant` has over a quarter of them,
+/// its own go first.
+void trim_answers(catalog& db, int most, int chunk,
+                  const std::string& tenant = {});
 
 } // namespace postrider::store

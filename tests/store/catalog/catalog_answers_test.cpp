@@ -111,6 +111,18 @@ TEST_F(KeptAnswers, AreSealed) {
   EXPECT_EQ(store::begin_call(stranger, call).what, lost);
 }
 
+TEST_F(KeptAnswers, OfOneTenantDoNotEvictThoseOfOthers) {
+  store::begin_call(calm, {"quiet", "oldest", call.fingerprint});
+  for (int i = 0; i < 15; ++i)
+    store::begin_call(calm, {"noisy", std::to_string(i), call.fingerprint});
+  for (int round = 0; round < 2; ++round) {
+    store::trim_answers(calm, 12, 5, "noisy");
+    EXPECT_EQ(db.one("select count(*) || min(key) filter (where caller = "
+                     "'quiet') from postrider.kept_answer"),
+              "11oldest");
+  }
+}
+
 TEST_F(KeptAnswers, AreNoMoreThanMayBe) {
   for (int i = 0; i < 20; ++i)
     store::begin_call(calm, {"t", std::to_string(i), call.fingerprint});
