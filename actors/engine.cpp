@@ -97,7 +97,9 @@ public:
 
   void query(asker of, std::function<void(store::catalog&)> job,
              std::function<void(const store::error&)> failed) {
-    if (queries_.fetch_add(1) >= query_limit_) {
+    const std::size_t limit = query_limit_;
+    const auto queued = queries_.fetch_add(1);
+    if (queued >= limit) {
       --queries_;
       return failed({store::error::kind::transient,
                      "query queue is full (storage.query_queue)"});
@@ -108,8 +110,12 @@ public:
           --queries_;
           delete done;
         });
-    roots_.current()->questions->put(
-        std::move(call), std::max<std::size_t>(1, query_limit_ / 4));
+    // No more than is still free, so that several tenants cannot fill it.
+    const auto share = std::clamp<std::size_t>(limit / 4, 1, limit - queued);
+    const auto tenant = call->of().tenant;
+    if (roots_.current()->questions->put(std::move(call), share)
+        && tenant != unknown_portal_tokens)
+      counters_->throttled.note(tenant, shared_resource::api_queries);
   }
 
   void apply(const prepared& fresh) {

@@ -3,8 +3,11 @@
 #include "api/auth/auth.hpp"
 #include "api/auth/key_directory.hpp"
 #include "api/auth/stranger_watch.hpp"
+#include "api/auth/token_owners.hpp"
 #include "api/common/call.hpp"
+#include "api/common/response_share.hpp"
 #include "api/events/waiting_room.hpp"
+#include "api/handler_pool.hpp"
 #include "api/openapi/operation.hpp"
 #include "api/portal/cors.hpp"
 #include "api/routes.hpp"
@@ -14,6 +17,7 @@
 #include "api/svix/open_routes.hpp"
 #include "api/ui/pages.hpp"
 #include "core/crypto/signature.hpp"
+#include "net/server/body_budget.hpp"
 #include "sources/webhook/rejection_log.hpp"
 
 #include <algorithm>
@@ -120,6 +124,11 @@ live_api::live_api(api_options options, ports engine)
   base.room = std::make_shared<waiting_room>(engine);
   base.webhooks = std::make_shared<webhook_directory>(engine.query);
   base.rejections = std::make_shared<webhook::rejection_log>(engine.query);
+  base.handlers = std::make_shared<handler_pool>(engine.handler_threads,
+                                                 engine.note_throttled);
+  base.tokens = std::make_shared<token_owners>();
+  base.responses = std::make_shared<net::server::body_budget>();
+  base.responses->set_limit(response_buffer_limit);
   base.engine = std::move(engine);
   state_->now = with_options(std::move(base), std::move(options));
 }
@@ -138,6 +147,7 @@ void live_api::record_rejections() {
 
 void live_api::end_waits() {
   state_->now.load()->room->close();
+  state_->now.load()->handlers->close();
 }
 
 net::http_server::handler live_api::handler() const {

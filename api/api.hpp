@@ -78,7 +78,8 @@ public:
   void apply(api_options options);
 
   /// Calls that wait for the outcome of an event are answered with what is
-  /// known, and from now on none waits: for a node that is being stopped.
+  /// known, and from now on none waits: for a node that is being stopped. Those
+  /// that wait for a handler thread get 503.
   void end_waits();
 
 private:

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "api/admin/config_ports.hpp"
+#include "core/limits/throttle_board.hpp"
 #include "core/model.hpp"
 #include "core/retry/outcome_watch.hpp"
 #include "ingest/pipeline.hpp"
@@ -28,11 +29,17 @@ struct sample_request {
   delivery row; ///< whose number no other has
 };
 
+/// Reports a tenant that is slowed or refused for being over its share.
+using throttled_fn = std::function<void(const std::string&, shared_resource)>;
+
 /// What the API needs of the engine. Every callback is called exactly once,
 /// from another thread or at once.
 struct ports {
   std::shared_ptr<ingest_pipeline> ingest;
   query_fn query;
+  /// For costly handlers; with 0 they run on the server's threads.
+  std::size_t handler_threads = 0;
+  throttled_fn note_throttled; ///< may be empty
   /// Sends it as a delivery is sent, now; false, and no callback, when too many
   /// are under way. May be empty.
   std::function<bool(const sample_request&,

@@ -2,7 +2,9 @@
 
 #include "api/auth/auth.hpp"
 #include "core/http/client_address.hpp"
+#include "net/server/body_budget.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace postrider::api {
@@ -19,7 +21,26 @@ std::string buffer_share_of(const call& request) {
          + (who.key ? to_string(*who.key) : "");
 }
 
+problem buffer_full(const call& request, const std::string& tenant) {
+  note_throttled(request, tenant, shared_resource::ingest_queue);
+  return try_again("overloaded", "too many request bytes are buffered "
+                                 "(api.max_buffered_bytes); retry later");
+}
+
 } // namespace
+
+std::optional<problem>
+charge_body_to_tenant(call& request, std::span<const new_event> events) {
+  if (!request.body_reservation || request.who.tenant)
+    return std::nullopt;
+  auto tenant = events.front().tenant;
+  if (!std::ranges::all_of(
+          events, [&](const new_event& one) { return one.tenant == tenant; }))
+    tenant.clear(); // batches for several tenants have one share
+  if (request.body_reservation->move_to("tenant " + tenant))
+    return std::nullopt;
+  return buffer_full(request, tenant);
+}
 
 void receive_body(call_ptr request, void (*then)(call_ptr)) {
   if (!request->request.read_body)
@@ -27,9 +48,7 @@ void receive_body(call_ptr request, void (*then)(call_ptr)) {
   auto done = [request, then](std::optional<net::received_body> body) {
     if (!body)
       return answer(*request,
-                    try_again("overloaded",
-                              "too many request bytes are buffered "
-                              "(api.max_buffered_bytes); retry later"));
+                    buffer_full(*request, request->who.tenant.value_or("")));
     request->request.body = std::move(body->bytes);
     request->body_reservation = std::move(body->reservation);
     // The latency metric excludes the upload.

@@ -3,6 +3,7 @@
 #include "api/common/body_text.hpp"
 #include "api/common/query.hpp"
 #include "api/common/repeats.hpp"
+#include "api/handler_pool.hpp"
 #include "api/portal/allowlist.hpp"
 #include "api/receive_body.hpp"
 #include "api/svix/app_directory.hpp"
@@ -114,10 +115,14 @@ void enter(call_ptr request) {
   if (auto refused = refuse_misplaced_option(*request))
     return answer(*request, *std::move(refused));
   svix::resolve_app(std::move(request), [](call_ptr resolved) {
-    const auto* chosen = resolved->chosen;
     return resolved->who.tenant ? enter_as_tenant(std::move(resolved))
-                                : chosen->handle(std::move(resolved));
+                                : run_handler(std::move(resolved));
   });
+}
+
+void enter_once(call_ptr request) {
+  make_once(std::move(request),
+            [](call_ptr first) { in_turn(std::move(first), enter); });
 }
 
 std::optional<problem> refuse_caller(const access& who, const route& wanted) {
@@ -132,6 +137,10 @@ std::optional<problem> refuse_caller(const access& who, const route& wanted) {
 }
 
 } // namespace
+
+std::string name_of(const route& entry) {
+  return std::string{entry.method}.append(" ").append(entry.path);
+}
 
 std::span<const route> all_routes() {
   static const auto table = [] {
@@ -187,7 +196,7 @@ void dispatch(call_ptr request) {
     return answer(*request, *std::move(refused));
   if (chosen)
     return receive_body(std::move(request), [](call_ptr complete) {
-      make_once(std::move(complete), enter);
+      in_turn(std::move(complete), enter_once);
     });
   if (allowed.empty())
     return answer(*request, unknown_path(request->path));

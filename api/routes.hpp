@@ -5,6 +5,7 @@
 #include "api/openapi/operation.hpp"
 
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -22,6 +23,9 @@ struct route {
   belongs whose;
   operation spec = {}; ///< Svix routes are not in the OpenAPI document
 };
+
+/// Such as `GET /v1/events/{id}`.
+std::string name_of(const route& entry);
 
 /// Those under `/v1`.
 std::span<const route> routes();

@@ -16,6 +16,7 @@ set(postrider_hot_sources
   api/common/object_ api/common/query api/common/rfc3339
   api/events/cloud_event_body api/events/event_body api/events/event_encoding
   api/events/event_name api/events/ingest_answers api/events/post_ api/events/wait
+  api/common/response_share api/handler_pool
   api/meters api/receive_body api/routes api/sources/incoming
   api/sources/webhook_directory api/svix/app_directory api/svix/body_fields
   api/svix/publish_routes

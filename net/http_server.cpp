@@ -63,8 +63,6 @@ public:
 
   void start() {
     accept();
-    if (!shared_->options.open_prefix.empty())
-      shared_->large_bodies = &large_bodies_.emplace(1);
     for (auto& loop : loops_)
       loop->start();
     started_ = true;
@@ -103,7 +101,6 @@ public:
     }
     for (auto& loop : loops_)
       loop->finish();
-    large_bodies_.reset();
   }
 
 private:
@@ -203,7 +200,6 @@ private:
   std::optional<asio::steady_timer> pause_;
   std::uint16_t port_ = 0;
   std::size_t next_ = 0;
-  std::optional<asio::thread_pool> large_bodies_;
   bool started_ = false;
   bool stopped_ = false;
 };

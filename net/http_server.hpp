@@ -22,18 +22,21 @@ using server_tls = std::shared_ptr<ssl_ctx_st>;
 /// Takes PEM text. Throws `std::runtime_error` if the pair is unusable.
 server_tls make_server_tls(std::string_view chain, std::string_view key);
 
+namespace server {
+class body_reservation;
+}
+
 struct received_body {
   std::string bytes;
   /// The body counts against `buffer_limit` until this is released.
-  std::shared_ptr<void> reservation;
+  std::shared_ptr<server::body_reservation> reservation;
 };
 
 /// A handler's request to read the body.
 struct body_demand {
   std::string caller; ///< whose share of `buffer_limit` to use
   /// Called on a server thread, with nothing if that share is used up. Not
-  /// called if the upload fails; the server then responds by itself. For a body
-  /// over 1 MiB under `open_prefix`, that thread serves no connections.
+  /// called if the upload fails; the server then responds by itself.
   std::function<void(std::optional<received_body>)> done;
 };
 
@@ -54,6 +57,8 @@ struct server_response {
   int status = 200;            ///< 0: no answer, the connection is closed
   std::vector<header> headers; ///< without Content-Length and Connection
   std::string body;
+  /// Released when the response is written or the connection has ended.
+  std::shared_ptr<void> reservation = {};
 };
 
 struct http_server_options {

@@ -301,6 +301,10 @@ private:
     api::ports out;
     out.ingest = ingest_;
     out.query = queries();
+    out.handler_threads = handler_threads(config_);
+    out.note_throttled = [this](const auto& tenant, auto resource) {
+      engine_.shared_state()->throttled.note(tenant, resource);
+    };
     out.send_sample = [this](const api::sample_request& what, auto done) {
       return engine_.send_sample(what.to, what.event, what.row,
                                  std::move(done));

@@ -71,6 +71,12 @@ api::api_options api_options(const config::config& from,
           from.api.svix_payload_retention == "on"};
 }
 
+std::size_t handler_threads(const config::config& from) {
+  return from.node.role == "worker"
+             ? 0
+             : std::clamp<std::size_t>(usable_cpus(), 2, 4);
+}
+
 net::http_server_options api_listener(const config::config& from) {
   auto out = listener_options(from.api, from.api.listen);
   out.threads = std::min<std::size_t>(usable_cpus(), 4);

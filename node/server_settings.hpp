@@ -12,6 +12,10 @@ namespace postrider::app {
 api::api_options api_options(const config::config& from,
                              std::shared_ptr<api::api_meters> meters);
 
+/// For the API's costly handlers. At least two, since one tenant leaves one to
+/// the others.
+std::size_t handler_threads(const config::config& from);
+
 /// Throws `std::runtime_error` if the TLS certificate and key are unusable.
 net::http_server_options api_listener(const config::config& from);
 

@@ -24,11 +24,12 @@ struct query_store_state {
 
   void next() {
     const query_store_actor here = self;
-    const auto call = inbox->take(here);
-    if (!call)
+    const auto taken = inbox->take(here);
+    if (!taken)
       return;
-    run(*call);
-    inbox->done(here, *call);
+    const auto began = std::chrono::steady_clock::now();
+    run(*taken->what);
+    inbox->done(here, *taken, std::chrono::steady_clock::now() - began);
     self->send(self, atom::query_v);
   }
 

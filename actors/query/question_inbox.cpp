@@ -19,21 +19,7 @@ bool question_inbox::takes(const query_store_actor& who) const {
   return std::find(stores_.begin(), stores_.end(), who) != stores_.end();
 }
 
-void question_inbox::put(query_call_ptr call, std::size_t most) {
-  std::unique_lock lock{mutex_};
-  if (stores_.empty()) {
-    lock.unlock();
-    return call->fail(unanswered("database unavailable"));
-  }
-  const auto& of = call->of();
-  if (!of.tenant.empty() && others_.waiting(of.tenant) >= most) {
-    lock.unlock();
-    return call->fail(unanswered("too many queued queries for this tenant"));
-  }
-  if (of.first)
-    first_.push_back(std::move(call));
-  else
-    others_.put(of.tenant, call);
+void question_inbox::wake_one(std::unique_lock<std::mutex> lock) {
   if (idle_.empty())
     return;
   const auto whom = std::move(idle_.back());
@@ -42,8 +28,34 @@ void question_inbox::put(query_call_ptr call, std::size_t most) {
   caf::anon_send(whom, atom::query_v);
 }
 
-void question_inbox::open(std::vector<query_store_actor> stores) {
+bool question_inbox::put(query_call_ptr call, std::size_t most) {
+  std::unique_lock lock{mutex_};
+  if (stores_.empty()) {
+    lock.unlock();
+    call->fail(unanswered("database unavailable"));
+    return false;
+  }
+  const auto& of = call->of();
+  if (!of.tenant.empty() && others_->waiting(of.tenant) >= most) {
+    lock.unlock();
+    call->fail(unanswered("too many queued queries for this tenant"));
+    return true;
+  }
+  const bool is_slowed =
+      !of.tenant.empty() && others_->holds_back(of, call->since());
+  if (of.first)
+    first_.push_back(std::move(call));
+  else
+    others_->put(of, call);
+  wake_one(std::move(lock));
+  return is_slowed;
+}
+
+void question_inbox::open(std::vector<query_store_actor> stores,
+                          std::size_t connections) {
+  close();
   const std::lock_guard lock{mutex_};
+  others_.emplace(connections);
   stores_ = std::move(stores);
   idle_ = stores_;
 }
@@ -55,39 +67,38 @@ void question_inbox::close() {
     stores_.clear();
     idle_.clear();
     left.swap(first_);
-    const auto any = [](const std::string&) { return std::size_t(-1); };
-    while (auto next = others_.take(any))
-      left.push_back(std::move(next->what));
-    others_ = {};
+    while (auto next = others_ ? others_->drop() : std::nullopt)
+      left.push_back(*std::move(next));
+    others_.reset();
   }
   for (const auto& call : left)
     call->fail(unanswered("database unavailable"));
 }
 
-query_call_ptr question_inbox::take(const query_store_actor& who) {
-  const std::lock_guard lock{mutex_};
+std::optional<question_inbox::query>
+question_inbox::take(const query_store_actor& who) {
+  std::unique_lock lock{mutex_};
   if (!takes(who))
-    return nullptr; // it has been replaced
-  if (!first_.empty()) {
-    auto out = std::move(first_.front());
+    return std::nullopt; // it has been replaced
+  std::optional<query> next;
+  if (first_.empty()) {
+    next = others_->take(std::chrono::steady_clock::now());
+  } else {
+    next = query{first_.front()->of(), first_.front()};
     first_.pop_front();
-    return out;
   }
-  auto next = others_.take([this](const std::string& tenant) {
-    return tenant.empty() ? stores_.size()
-                          : std::max<std::size_t>(1, stores_.size() - 1);
-  });
-  if (next)
-    return std::move(next->what);
-  idle_.push_back(who);
-  return nullptr;
+  if (!next)
+    idle_.push_back(who);
+  else if (!others_->empty())
+    wake_one(std::move(lock)); // one query's end can let two start
+  return next;
 }
 
-void question_inbox::done(const query_store_actor& who,
-                          const query_call& call) {
+void question_inbox::done(const query_store_actor& who, const query& taken,
+                          std::chrono::nanoseconds used) {
   const std::lock_guard lock{mutex_};
-  if (takes(who) && !call.of().first)
-    others_.done(call.of().tenant);
+  if (takes(who) && !taken.of.first)
+    others_->done(taken, used, std::chrono::steady_clock::now());
 }
 
 } // namespace postrider::actors

@@ -166,11 +166,12 @@ struct root_state {
                      part::service);
     std::vector<query_store_actor> queries;
     const auto catalog = store.pooled_in(store::connection_pool::make(1));
-    for (std::size_t i = 0; i < options.query_connections; ++i)
+    for (std::size_t i = 0;
+         i < question_inbox::stores_for(options.query_connections); ++i)
       queries.push_back(
           watch(spawn_query_store(system, catalog, options.questions),
                 part::service));
-    options.questions->open(std::move(queries));
+    options.questions->open(std::move(queries), options.query_connections);
     watch(spawn_prober(system, store, options.give_up), part::service);
     watch(spawn_sampler(system, store.pooled_in(health_pool),
                         options.sample_every),

@@ -2,6 +2,7 @@
 
 #include "api/auth/key_directory.hpp"
 #include "api/auth/stranger_watch.hpp"
+#include "api/auth/token_owners.hpp"
 #include "api/portal/cors.hpp"
 #include "api/portal/links.hpp"
 #include "core/ascii.hpp"
@@ -107,14 +108,20 @@ void wait_for_keys(call_ptr request, std::string digest,
 void look_up_portal_token(call_ptr request, std::string digest,
                           void (*then)(call_ptr)) {
   request->who.portal.emplace(); // for `asker_of`
+  request->token_queue = request->on->tokens->find(digest);
+  if (request->token_queue.empty())
+    request->token_queue = unknown_portal_tokens;
   allow_cross_origin(*request);
   ask_store(request, [request, digest = std::move(digest),
                       then](call&, store::catalog& db) {
     const auto link = store::find_portal_token(db, digest);
-    if (!link)
+    if (!link) {
+      request->on->tokens->forget(digest);
       return turn_away(
           *request,
           unauthenticated("the portal link has expired or was revoked"));
+    }
+    request->on->tokens->remember(digest, link->tenant);
     request->who.may.add(link->read_only ? scope::read : scope::manage);
     request->who.tenant = link->tenant;
     request->who.portal = portal_grant{link->id, link->read_only};

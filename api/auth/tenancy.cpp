@@ -1,5 +1,6 @@
 #include "api/auth/tenancy.hpp"
 
+#include "api/handler_pool.hpp"
 #include "api/portal/endpoint_rules.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/deliveries/deliveries.hpp"
@@ -54,7 +55,7 @@ void enter_by_id(call_ptr request, Parse parse, Find find,
         if (request->who.portal)
           if (auto refused = refuse_for_portal(*request->chosen, *row))
             return answer(*request, *std::move(refused));
-        request->chosen->handle(request);
+        run_handler(request);
       });
 }
 
@@ -69,7 +70,7 @@ void enter_as_tenant(call_ptr request) {
   switch (request->chosen->whose) {
   case belongs::to_filter:
   case belongs::to_caller:
-    return request->chosen->handle(request);
+    return run_handler(std::move(request));
   case belongs::to_endpoint:
     return enter_by_id(
         std::move(request), parse_endpoint_id,
@@ -101,7 +102,7 @@ void enter_as_tenant(call_ptr request) {
   case belongs::to_tenant:
     if (request->parameter != *request->who.tenant)
       return answer(*request, no_tenant());
-    return request->chosen->handle(request);
+    return run_handler(std::move(request));
   case belongs::to_platform:
     return answer(
         *request,

@@ -2,6 +2,7 @@
 
 #include "api/common/names.hpp"
 #include "api/common/repeats.hpp"
+#include "api/common/response_share.hpp"
 #include "api/routes.hpp"
 #include "core/ascii.hpp"
 #include "core/http/client_address.hpp"
@@ -70,6 +71,8 @@ bool is_sane(std::string_view text) {
 void answer(call& to, net::server_response response) {
   if (to.repeatable)
     return answer_and_keep(to.shared_from_this(), std::move(response));
+  if (to.who.tenant)
+    hold_to_response_share(to, response);
   to.on->options.meters->answered(to.chosen, response.status,
                                   std::chrono::steady_clock::now() - to.since);
   for (auto& one : to.also)
@@ -132,11 +135,23 @@ store::author author_of(const call& request) {
 }
 
 asker asker_of(const call& request) {
-  // Anyone can cause token lookups, so they share one queue like a tenant's.
   if (request.who.portal && !request.who.tenant)
-    return {"portal tokens"};
+    return {request.token_queue};
   // Before its path is looked at, a call asks who it comes from.
-  return {request.who.tenant.value_or(""), !request.chosen};
+  asker out{request.who.tenant.value_or(""), !request.chosen};
+  // Publishing never waits among the slow queries.
+  if (request.chosen && !brings_events(request)) {
+    out.route = name_of(*request.chosen);
+    out.slow = request.chosen->spec.is_slow;
+  }
+  return out;
+}
+
+void note_throttled(const call& request, const std::string& tenant,
+                    shared_resource resource) {
+  if (const auto& note = request.on->engine.note_throttled;
+      note && !tenant.empty())
+    note(tenant, resource);
 }
 
 void ask_store(call_ptr of, std::function<void(call&, store::catalog&)> job) {

@@ -17,6 +17,10 @@
 #include <string>
 #include <string_view>
 
+namespace postrider::net::server {
+class body_budget;
+}
+
 namespace postrider::webhook {
 class rejection_log;
 }
@@ -26,8 +30,10 @@ namespace postrider::api {
 namespace svix {
 class app_directory;
 }
+class handler_pool;
 class key_directory;
 class stranger_watch;
+class token_owners;
 class waiting_room;
 class webhook_directory;
 
@@ -42,6 +48,10 @@ struct service {
   std::shared_ptr<webhook_directory> webhooks;
   std::shared_ptr<webhook::rejection_log> rejections;
   std::shared_ptr<svix::app_directory> apps;
+  std::shared_ptr<handler_pool> handlers;
+  std::shared_ptr<token_owners> tokens;
+  /// Of the responses that tenants have yet to read.
+  std::shared_ptr<net::server::body_budget> responses;
 };
 
 struct route;
@@ -63,10 +73,12 @@ struct call : std::enable_shared_from_this<call> {
   const route* chosen = nullptr;
   access who;               ///< what its key is good for
   std::vector<header> also; ///< of its answer, whatever that is
+  /// Until a portal token is looked up: whose queue that query waits in.
+  std::string token_queue;
   /// Set while its answer has to be kept for repeats.
   std::optional<store::call_key> repeatable;
   /// While set, the body counts against the limit on buffered bytes.
-  std::shared_ptr<void> body_reservation;
+  std::shared_ptr<net::server::body_reservation> body_reservation;
   std::chrono::steady_clock::time_point since =
       std::chrono::steady_clock::now();
 };
@@ -89,6 +101,10 @@ ip_address address_of(const call& request);
 
 /// Whom the audit log names for what a call changes.
 store::author author_of(const call& request);
+
+/// Reports a tenant that is over its share; does nothing if it is empty.
+void note_throttled(const call& request, const std::string& tenant,
+                    shared_resource resource);
 
 /// Whose questions those of a call are.
 asker asker_of(const call& request);

@@ -108,7 +108,8 @@ std::vector<route> filter_routes() {
                         {410, "payload_erased"},
                         {410, "payload_expired"}},
            // A stored response would outlive the payload's erasure.
-           .deduplicates = true}},
+           .deduplicates = true,
+           .is_slow = true}},
   };
 }
 

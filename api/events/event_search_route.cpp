@@ -192,7 +192,8 @@ route event_search_route() {
               .answer = &event_search_result,
               .refusals = {{400, "bad_cursor"}, {404, "not_found"}},
               // A read needs no stored response.
-              .deduplicates = true}};
+              .deduplicates = true,
+              .is_slow = true}};
 }
 
 } // namespace postrider::api

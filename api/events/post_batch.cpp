@@ -5,7 +5,9 @@
 #include "api/events/event_encoding.hpp"
 #include "api/events/ingest_answers.hpp"
 #include "api/openapi/components.hpp"
+#include "api/receive_body.hpp"
 #include "api/routes.hpp"
+#include "core/json/json_parts.hpp"
 #include "core/public_id.hpp"
 #include "core/text_encoding.hpp"
 
@@ -27,32 +29,66 @@ bool is_one_value(std::string_view text) {
   return std::holds_alternative<json_value>(read_json(text));
 }
 
-std::vector<item_text> read_lines(std::string_view body, std::size_t slack) {
-  std::vector<item_text> items;
-  const char line_end =
-      body.find('\n') == body.npos && !is_one_value(body) ? '\r' : '\n';
+using batch_items = std::variant<std::vector<item_text>, problem>;
+
+problem too_many_events(std::size_t most) {
+  return {413, "payload_too_large",
+          "a batch may contain at most " + std::to_string(most) + " events"};
+}
+
+batch_items read_lines(std::string_view body, std::size_t slack,
+                       std::size_t most) {
+  const auto* readable_end = body.data() + body.size() + slack;
+  const char line_end = body.find('\n') == body.npos
+                                && body.find('\r') != body.npos
+                                && !is_one_value(body)
+                            ? '\r'
+                            : '\n';
+  std::vector<std::string_view> lines;
   while (!body.empty()) {
     auto end = std::min(body.find(line_end), body.size());
     // Concatenated files have a byte order mark each.
     auto line = without_bom(body.substr(0, end));
     body.remove_prefix(std::min(end + 1, body.size()));
     if (line.find_first_not_of(" \t\r") != line.npos)
-      items.push_back(read_json(line, body.size() + slack));
+      lines.push_back(line);
+    if (lines.size() > most)
+      return too_many_events(most);
   }
+  std::vector<item_text> items;
+  items.reserve(lines.size());
+  for (const auto line : lines)
+    items.push_back(
+        read_json(line, static_cast<std::size_t>(readable_end - line.data())
+                            - line.size()));
   return items;
 }
 
+/// Whether the array is valid up to that element. A syntax error can look like
+/// many elements, and its position is the more useful response.
+bool is_valid_up_to(std::string_view array, const json_value& element) {
+  return is_one_value(
+      std::string{array.data(), element.text.data() + element.text.size()}
+      + ']');
+}
+
 /// The items of an array or of NDJSON; a problem when there is no telling
-/// them apart.
-std::variant<std::vector<item_text>, problem> read_items(const call& request) {
+/// them apart. Too many are refused before the rest is parsed.
+batch_items read_items(const call& request) {
   const auto& body = request.request.body;
+  const auto most = request.on->options.max_batch;
   auto slack = body.capacity() - body.size();
   if (const auto what = encoding_error(body); !what.empty())
     return malformed_json({0, what});
   const auto content = trim_pasted(body);
+  const auto elements = content.starts_with('[')
+                            ? first_elements(content, most + 1)
+                            : std::vector<json_value>{};
+  if (elements.size() > most && is_valid_up_to(content, elements.back()))
+    return too_many_events(most);
   if (media_type_of(request) == "application/x-ndjson"
       && !(content.starts_with('[') && is_one_value(body)))
-    return read_lines(body, slack);
+    return read_lines(body, slack, most);
   auto text = read_json(body, slack);
   if (auto* fault = std::get_if<json_fault>(&text)) {
     if (content.starts_with('{')
@@ -67,7 +103,6 @@ std::variant<std::vector<item_text>, problem> read_items(const call& request) {
                          "a batch must be an array of events, not "
                              + std::string{describe(value.kind)});
   }
-  auto elements = elements_of(value);
   return std::vector<item_text>{elements.begin(), elements.end()};
 }
 
@@ -164,11 +199,6 @@ void publish_items(call_ptr request, event_encoding encoding) {
   if (auto* refused = std::get_if<problem>(&items))
     return answer(*request, std::move(*refused));
   const auto& texts = std::get<std::vector<item_text>>(items);
-  auto most = request->on->options.max_batch;
-  if (texts.size() > most)
-    return answer(*request, problem{413, "payload_too_large",
-                                    "a batch may contain at most "
-                                        + std::to_string(most) + " events"});
   batch read;
   for (const auto& text : texts)
     read.refused.push_back(
@@ -177,6 +207,8 @@ void publish_items(call_ptr request, event_encoding encoding) {
   std::string{}.swap(request->request.body); // not needed during the commit
   if (events.empty())
     return finish(*request, {}, std::move(read));
+  if (auto refused = charge_body_to_tenant(*request, events))
+    return answer(*request, *std::move(refused));
   request->on->engine.ingest->submit(
       std::move(events),
       [request, read = std::move(read)](const ingest_answer& said) {

@@ -9,6 +9,7 @@
 #include "api/events/waiting_room.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/openapi/components.hpp"
+#include "api/receive_body.hpp"
 #include "api/routes.hpp"
 #include "core/event_key.hpp"
 #include "core/public_id.hpp"
@@ -132,6 +133,8 @@ void post_event(call_ptr request) {
   if (!found.empty())
     return answer(*request, invalid_body(found));
   if (auto refused = refuse_tenant(*request, event.tenant))
+    return answer(*request, std::move(*refused));
+  if (auto refused = charge_body_to_tenant(*request, {&event, 1}))
     return answer(*request, std::move(*refused));
   if (auto refused = refuse_flood(*request, event.tenant))
     return answer(*request, std::move(*refused));

@@ -3,6 +3,7 @@
 #include "api/imports/import_limits.hpp"
 #include "api/routes.hpp"
 #include "api/tenants/tenant_lifecycle.hpp"
+#include "core/json/json_parts.hpp"
 #include "core/svix_id.hpp"
 #include "store/catalog/imports/svix_ids.hpp"
 
@@ -54,7 +55,7 @@ import_request read_import(object_reader& body, faults&) {
   body.require("items");
   if (const auto* items = body.present("items")) {
     if (items->kind == json_kind::array)
-      out.items = elements_of(*items);
+      out.items = first_elements(items->text, max_import_items + 1);
     else
       body.wrong_type("items", "an array of objects");
   }

@@ -49,6 +49,8 @@ struct operation {
   /// The body may be of any media type, so the handler converts text itself.
   bool takes_cloud_events = false;
   std::vector<member> page_members = {}; ///< beside those of every page
+  /// The caller decides how long its queries take; see `asker::slow`.
+  bool is_slow = false;
 };
 
 /// Every refusal that a route may answer with, without the server's own that

@@ -103,7 +103,7 @@ constexpr auto portal_allowlist = std::to_array<std::string_view>({
 
 std::optional<problem> refuse_portal_route(const portal_grant& grant,
                                            const route& wanted) {
-  const auto name = std::string{wanted.method} + ' ' + std::string{wanted.path};
+  const auto name = name_of(wanted);
   if (std::ranges::count(portal_allowlist, name) == 0)
     return problem{403, "forbidden", "a portal link cannot call " + name};
   if (grant.read_only && wanted.whose != belongs::to_caller

@@ -1,6 +1,7 @@
 #include "api/sources/incoming.hpp"
 
 #include "api/events/ingest_answers.hpp"
+#include "api/handler_pool.hpp"
 #include "api/sources/webhook_directory.hpp"
 #include "api/sources/webhook_settings.hpp"
 #include "core/http/client_address.hpp"
@@ -211,10 +212,23 @@ class webhook_request {
 public:
   /// `is_confirmed`: the sources were just read for it.
   static void handle(call_ptr request, bool is_confirmed = false) {
-    webhook_request{std::move(request), is_confirmed}.run();
+    const auto& in = request->request;
+    const auto& on = *request->on;
+    const auto pass = is_confirmed ? run_pass<true> : run_pass<false>;
+    const auto source = on.webhooks->find(request->parameter);
+    if (in.read_body)
+      return pass(std::move(request));
+    // A source that is new to this node has no known tenant yet.
+    on.handlers->run(std::move(request), source ? source->tenant : "",
+                     std::ranges::any_of(in.headers, declares_gzip), pass);
   }
 
 private:
+  template <bool IsConfirmed>
+  static void run_pass(call_ptr request) {
+    webhook_request{std::move(request), IsConfirmed}.run();
+  }
+
   webhook_request(call_ptr request, bool is_confirmed)
       : request_{std::move(request)},
         sources_{*request_->on->webhooks},
@@ -246,7 +260,7 @@ private:
                                                         request_->on->options))
                          + " bytes"});
     if (request_->request.read_body)
-      return read_body();
+      return read_body(source->tenant);
     const auto in = view_of(request_->request);
     const auto refused = verify_webhook(source, in, now_);
     if (!refused && std::ranges::any_of(in.headers, declares_gzip))
@@ -316,19 +330,24 @@ private:
         });
   }
 
-  void read_body() {
-    auto done = [request = request_](std::optional<net::received_body> body) {
-      if (!body)
+  /// A provider sends from the same addresses for all tenants.
+  void read_body(const std::string& tenant) {
+    auto done = [request = request_,
+                 tenant](std::optional<net::received_body> body) {
+      if (!body) {
+        note_throttled(*request, tenant, shared_resource::ingest_queue);
         return finish_incoming(*request, try_again("overloaded",
                                                    "too many request bytes are "
                                                    "buffered; retry later"));
+      }
       request->request.body = std::move(body->bytes);
       request->body_reservation = std::move(body->reservation);
       request->since = incoming_clock::now();
       handle(request);
     };
     std::exchange(request_->request.read_body, nullptr)(
-        {"incoming " + client_network(address_of(*request_)), std::move(done)});
+        {tenant + ' ' + client_network(address_of(*request_)),
+         std::move(done)});
   }
 
   call_ptr request_;

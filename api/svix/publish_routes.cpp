@@ -2,6 +2,7 @@
 #include "api/common/names.hpp"
 #include "api/events/event_body.hpp"
 #include "api/events/ingest_answers.hpp"
+#include "api/receive_body.hpp"
 #include "api/routes.hpp"
 #include "api/svix/app_directory.hpp"
 #include "api/svix/app_draft.hpp"
@@ -163,6 +164,8 @@ void finish(call& request, const ingest_answer& said, key_source source,
 
 void submit_message(const call_ptr& request, new_event event,
                     bool with_content) {
+  if (auto refused = charge_body_to_tenant(*request, {&event, 1}))
+    return answer(*request, *std::move(refused));
   if (auto refused = refuse_flood(*request, event.tenant))
     return answer(*request, *std::move(refused));
   const auto source = event.key.empty() ? key_source::header : key_source::id;

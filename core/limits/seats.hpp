@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <mutex>
 #include <string>
@@ -7,8 +8,8 @@
 
 namespace postrider {
 
-/// So many may be served at a time, and of one tenant a part of them.
-/// Thread-safe.
+/// So many may be served at a time, and of one tenant a part of them, but no
+/// more than are still free. Thread-safe.
 class seats {
 public:
   seats(std::size_t all, std::size_t each) : free_{all}, each_{each} {}
@@ -20,7 +21,7 @@ public:
     if (free_ == 0)
       return false;
     auto& has = taken_[tenant];
-    if (!tenant.empty() && has >= each_)
+    if (!tenant.empty() && has >= std::min(each_, free_))
       return false;
     ++has;
     --free_;

@@ -9,7 +9,9 @@
 namespace postrider::net::server {
 
 /// Bounds the bytes of all request bodies in memory. Each caller may hold half
-/// of what the others leave free, so none can exhaust it. Thread-safe.
+/// of what the others leave free, so none can exhaust it. For a body of up to
+/// 256 KiB it may go on to five eighths, so that its own large bodies do not
+/// shut out its small ones. Thread-safe.
 class body_budget {
 public:
   /// Existing reservations are kept, even above a lowered limit.
@@ -17,6 +19,10 @@ public:
 
 private:
   friend class body_reservation;
+
+  /// These need the lock. `add` is for a body of `size` bytes in all.
+  bool add(const std::string& caller, std::size_t more, std::size_t size);
+  void remove(const std::string& caller, std::size_t bytes);
 
   std::mutex mutex_;
   std::size_t limit_ = 0;
@@ -34,6 +40,8 @@ public:
 
   /// Returns false, and changes nothing, if the caller's share is too small.
   bool grow_to(std::size_t bytes);
+  /// Counts it against another caller's share; fails in the same way.
+  bool move_to(std::string caller);
 
 private:
   std::shared_ptr<body_budget> budget_;

@@ -1,12 +1,10 @@
 #include "net/server/connection.hpp"
 
 #include "core/failpoint.hpp"
-#include "core/large_payload.hpp"
 #include "net/server/slot.hpp"
 #include "net/server/wire.hpp"
 
 #include <boost/asio/buffer.hpp>
-#include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 
 #include <algorithm>
@@ -268,20 +266,11 @@ void connection::read_body() {
 
 void connection::end_demand(std::optional<received_body> body) {
   stage_ = stage::handling;
-  const bool is_large =
-      body && is_large_payload(body->bytes.size()) && reader_->is_open();
-  auto hand_over = [done = std::exchange(demand_, {}).done,
-                    body = std::move(body)]() mutable {
-    try {
-      done(std::move(body));
-    } catch (const std::exception&) {
-      // The slot responds with 500 when it is destroyed.
-    }
-  };
-  if (is_large)
-    asio::post(*loop_->shared().large_bodies, std::move(hand_over));
-  else
-    hand_over();
+  try {
+    std::exchange(demand_, {}).done(std::move(body));
+  } catch (const std::exception&) {
+    // The slot responds with 500 when it is destroyed.
+  }
 }
 
 /// Many clients read the response only after sending everything, and closing
@@ -341,6 +330,7 @@ void connection::write(server_response response, bool keep) {
   release_request();
   wait_until(loop_->shared().options.body_timeout);
   status_ = response.status;
+  out_reservation_ = std::move(response.reservation);
   out_ = to_bytes(response, keep, loop_->date(), head_only_);
   auto done = [self = shared_from_this()](boost::system::error_code error,
                                           std::size_t) {
@@ -355,6 +345,7 @@ void connection::write(server_response response, bool keep) {
 void connection::on_written() {
   POSTRIDER_FAILPOINT("server.wrote_" + std::to_string(status_));
   std::string{}.swap(out_); // clear() would keep the memory
+  out_reservation_.reset();
   if (!keep_)
     return linger();
   stage_ = stage::skipping;

@@ -99,6 +99,7 @@ private:
 
   int status_ = 0;  ///< of the response that is being written
   std::string out_; ///< its bytes
+  std::shared_ptr<void> out_reservation_;
 };
 
 } // namespace postrider::net::server

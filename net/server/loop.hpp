@@ -6,7 +6,6 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
-#include <boost/asio/thread_pool.hpp>
 
 #include <atomic>
 #include <chrono>
@@ -33,8 +32,6 @@ struct shared_state {
   guests clients;
   std::shared_ptr<body_budget> budget = std::make_shared<body_budget>();
   std::shared_ptr<body_budget> open_budget = std::make_shared<body_budget>();
-  /// Owned by the server, and set if it has an `open_prefix`.
-  boost::asio::thread_pool* large_bodies = nullptr;
 };
 
 /// One thread with its I/O loop and the connections that live on it. A coarse

@@ -8,7 +8,7 @@ postrider_test(api_test UNITE LABEL unit SHARDS 2
   SOURCES batch_test.cpp config_test.cpp endpoint_flow_test.cpp
           endpoints_test.cpp events_test.cpp openapi_test.cpp
           protocol_test.cpp schema_rules_test.cpp stranger_watch_test.cpp
-          text_test.cpp trail_test.cpp
+          text_test.cpp trail_test.cpp handler_pool_test.cpp
   LIBRARIES postrider_test_api)
 
 postrider_test(api_catalog_test UNITE LABEL pg

@@ -125,13 +125,13 @@ class PlainBodies(unittest.TestCase):
     def test_a_slow_tenant_uses_up_only_its_share(self):
         first, second, other = (self.create_key(name)["key"] for name in "aab")
         finished, abandoned = self.stall(first), self.stall(first)
-        for body in event(50_000), [event(50_000)]:
+        for body in event(500_000), [event(500_000)]:
             refused = self.call("POST /v1/events", body, second,
                                 self.connect("127.0.0.2"))
             self.assertEqual((refused.status, refused.headers["Retry-After"],
                               refused.json()["code"]), (503, "1", "overloaded"))
-        for body, key in [(event(8192), first), (event(50_000, "b"), other),
-                          ([event(50_000, "b")], other)]:
+        for body, key in [(event(50_000), first), (event(500_000, "b"), other),
+                          ([event(500_000, "b")], other)]:
             self.assertEqual(self.call("POST /v1/events", body, key).status,
                              201)
         # A finished upload and an abandoned one both return their bytes.
@@ -146,7 +146,7 @@ class PlainBodies(unittest.TestCase):
         self.stall(KEY)
         self.stall(KEY)
         for source, status in ("127.0.0.1", 503), ("127.0.0.2", 201):
-            self.assertEqual(self.call("POST /v1/events", event(50_000),
+            self.assertEqual(self.call("POST /v1/events", event(500_000),
                                        on=self.connect(source)).status, status)
 
     def test_a_key_revoked_during_the_upload_is_refused(self):
