@@ -11,7 +11,8 @@ throttle_advice advice_for(shared_resource resource) {
             "ingest.connections."};
   case shared_resource::ingest_queue:
     return {"It holds most of the full ingest queue, so its publishes get 503.",
-            "Have it send fewer requests at once, or raise api.queue_limit."};
+            "Have it send fewer requests at once, or raise api.queue_limit "
+            "and api.max_buffered_bytes."};
   case shared_resource::filters:
     return {"Its filters take too long at publishing, so they run in the "
             "background and its deliveries are delayed.",

@@ -2,7 +2,9 @@
 // failed: a question that has forgotten its tenant, or a call that nobody has
 // looked at.
 #include "api/common/list.hpp"
+#include "api/common/response_share.hpp"
 #include "api/routes.hpp"
+#include "net/server/body_budget.hpp"
 #include "tests/api/two_tenants.hpp"
 
 #include <algorithm>
@@ -17,6 +19,8 @@ protected:
     foreign_.operation = make_operation("other");
     db_.emplace(url_);
     db_->use_secret_key(std::string(32, 'k'));
+    on_->responses = std::make_shared<net::server::body_budget>();
+    on_->responses->set_limit(api::response_buffer_limit);
     on_->engine.query =
         [&](const asker&, const std::function<void(store::catalog&)>& job,
             const std::function<void(const store::error&)>&) { job(*db_); };
