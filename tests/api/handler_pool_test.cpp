@@ -25,6 +25,8 @@ protected:
   void run(const std::string& tenant, const std::string& name,
            std::size_t size) {
     auto request = std::make_shared<call>();
+    request->on = std::make_shared<service>();
+    request->respond = [](const net::server_response&) {};
     request->id = name;
     request->request.body.resize(size);
     pool_.run(std::move(request), tenant, false, step);
