@@ -132,6 +132,10 @@ std::vector<delivery> read_window::take(const read_range& asked,
                     && asked.upto + limits_.walk > allocated_;
   looks_ = wait ? looks_ + 1 : 0;
   unseen_ = wait ? asked.upto : 0;
+  if (to_the_end
+      && asked.upto + static_cast<std::int64_t>(flood_watch::allowed_lead)
+             >= allocated_)
+    flood_.reset();
   if (to_the_end)
     cursor = wait ? last : asked.upto;
   move_cursor(asked.after, cursor, rows.first(seen));
@@ -167,6 +171,7 @@ std::vector<delivery> read_window::take_handed(handover& from) {
     return out;
   }
   from.skip_to(cursor_);
+  flood_.reset();
   while (const auto* row = from.next(cursor_)) {
     if (row->queued && !take_one(row->row, out))
       break;
@@ -366,7 +371,7 @@ bool read_window::take_one(const delivery& row, std::vector<delivery>& out) {
     return true; // will be read by itself
   if (room() == 0)
     return false;
-  if (!has_room(row)) {
+  if (is_flooding(row) || !has_room(row)) {
     fall_behind(row);
     return true;
   }

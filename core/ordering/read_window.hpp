@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/model.hpp"
+#include "core/ordering/flood_watch.hpp"
 #include "core/ordering/handover.hpp"
 #include "core/ordering/late_watch.hpp"
 #include "core/ordering/payload_budget.hpp"
@@ -320,6 +321,7 @@ private:
   void note_given(std::span<const read_share> asked);
   bool is_known(std::int64_t id) const;
   bool has_room(const delivery& row);
+  bool is_flooding(const delivery& row);
   bool admit_beyond_share(const delivery& row);
   payload_budget::tenant tenant_of(std::int64_t endpoint) const;
   const payload_budget& budget_for(std::size_t size) const;
@@ -382,6 +384,8 @@ private:
   std::size_t reopened_ = 0; ///< of `lagging_`
   std::uint64_t gates_ = 0;  ///< that were set so far
   std::unordered_map<std::int64_t, std::uint64_t> groups_;
+  bool has_several_groups_ = false;
+  flood_watch flood_;
   std::unordered_map<std::int64_t, wide_share> widened_;
   std::unordered_map<std::uint64_t, std::size_t> group_rows_;
   /// The size of the payload that did not fit, per endpoint, until it does.

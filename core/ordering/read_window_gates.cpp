@@ -123,6 +123,9 @@ std::size_t read_window::assign(std::int64_t endpoint, std::uint64_t group) {
     std::erase_if(groups_, is_idle);
     std::erase_if(widened_, is_idle);
   }
+  has_several_groups_ =
+      has_several_groups_
+      || (!groups_.empty() && groups_.begin()->second != group);
   if (!groups_.try_emplace(endpoint, group).second)
     return std::numeric_limits<std::size_t>::max();
   const auto has = held_by(endpoint);

@@ -229,6 +229,16 @@ bool read_window::has_room(const delivery& row) {
   return room() > 0 && !fills_share(row.endpoint) && admit_payload(row);
 }
 
+/// Its endpoint is then read by itself, which is slower, so not where there is
+/// only one tenant. Until an endpoint is loaded, the event stands for its
+/// tenant.
+bool read_window::is_flooding(const delivery& row) {
+  if (!has_several_groups_)
+    return false;
+  const auto tenant = tenant_of(row.endpoint);
+  return flood_.is_flooding(tenant ? *tenant : std::hash<uuid>{}(row.event));
+}
+
 std::size_t read_window::whole_share(std::int64_t endpoint) const {
   if (widened_.empty())
     return limits_.per_endpoint;

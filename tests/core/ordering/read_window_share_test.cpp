@@ -41,6 +41,32 @@ std::vector<delivery> one_by_one(std::int64_t last, int each) {
   return out;
 }
 
+/// How many of 5,000 endpoints' first rows the cursor takes.
+std::size_t taken_of_a_flood(bool has_other_tenant, bool endpoints_are_known) {
+  auto window = started({.rows = 16'000}, 5'001);
+  window.assign(1, 1);
+  if (has_other_tenant)
+    window.assign(9'000, 2);
+  for (std::int64_t id = 1; endpoints_are_known && id <= 5'000; ++id)
+    window.assign(id, 1);
+  auto rows = backlog(1, 5'000, 1, 1);
+  rows.push_back(row(5'001, 9'000));
+  while (const auto range = window.next())
+    window.take(*range,
+                std::span{rows}.subspan(
+                    static_cast<std::size_t>(range->after),
+                    static_cast<std::size_t>(range->upto - range->after)));
+  EXPECT_TRUE(window.contains(5'001));
+  EXPECT_EQ(window.size() + window.skipped().size(), 5'001U);
+  return window.size() - 1;
+}
+
+TEST(ReadWindowShare, PassesATenantThatFloodsWithManyEndpoints) {
+  EXPECT_EQ(taken_of_a_flood(true, true), 1'000U);
+  EXPECT_EQ(taken_of_a_flood(true, false), 1'002U);
+  EXPECT_EQ(taken_of_a_flood(false, true), 5'000U);
+}
+
 // G9: who gets nothing done holds little of the window.
 TEST(ReadWindowShare, IsSmallUntilSomethingHasLeft) {
   auto window = started({400, 1'000'000, 16}, 10'000);
