@@ -12,6 +12,7 @@ enum class ingest_status {
   overloaded,  ///< the queue is full; nothing was stored
   unavailable, ///< no database; the events may or may not be stored
   draining,    ///< this node is stopping; nothing was stored
+  too_costly,  ///< too many deliveries for one commit; nothing was stored
   failed,      ///< the database rejected the statement; nothing was stored
 };
 

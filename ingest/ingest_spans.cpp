@@ -18,6 +18,7 @@ std::string_view span_result(ingest_status of) {
     return "unavailable";
   case ingest_status::draining:
     return "draining";
+  case ingest_status::too_costly:
   case ingest_status::failed:
     break;
   }

@@ -19,6 +19,9 @@ using namespace std::chrono_literals;
 constexpr char large_lane_mark = '/';
 /// A shorter wait is not reported as throttling.
 constexpr auto noticeable_wait = 250ms;
+/// More than that of 500 ordinary events.
+constexpr auto long_weight = 3 * ingest_costs::short_commit / 2;
+constexpr auto contest_lasts = 1s;
 
 bool is_large_call(const ingest_call& call) {
   return call.count() == 1 && is_large_payload(call.bytes());
@@ -80,6 +83,8 @@ ingest_batch ingest_queue::put(ingest_call_ptr call, std::size_t max_events) {
       sum->events += call->count();
       sum->bytes += call->bytes();
     }
+    if (lanes_.size() > 1)
+      contested_until_ = call->since() + contest_lasts;
     count_waiting(*call, true);
     to.waiting.push_back(std::move(call));
   }
@@ -124,12 +129,15 @@ std::size_t ingest_queue::events() const {
   return waiting_events_ + (committing_large_ || waiting_large_ == 0 ? 0 : 1);
 }
 
-bool ingest_queue::can_start(const lane& of, connection by) const {
+bool ingest_queue::can_start(const lane& of, connection by,
+                             time_point now) const {
   if (of.waiting.empty())
     return false;
   if (is_large_call(*of.waiting.front()))
-    return by == connection::regular && !committing_large_;
-  return by == connection::regular || of.taken == 0;
+    return by != connection::reserve && !committing_large_;
+  if (by == connection::last_regular && now < contested_until_)
+    return of.taken_work <= long_weight;
+  return by != connection::reserve || of.taken == 0;
 }
 
 ingest_batch ingest_queue::take(connection by, std::size_t most,
@@ -140,7 +148,7 @@ ingest_batch ingest_queue::take(connection by, std::size_t most,
   };
   std::priority_queue<turn, std::vector<turn>, std::greater<>> turns;
   for (auto& [name, one] : lanes_)
-    if (can_start(one, by))
+    if (can_start(one, by, now))
       turns.push(turn_of(one));
 
   const auto shared_work =
@@ -192,7 +200,7 @@ void ingest_queue::start(lane& of, time_point now) {
   const auto& call = *of.waiting.front();
   // It has waited for its own lane's work, not only for the database.
   if (now - call.since() >= noticeable_wait && of.next_turn > call.since()
-      && of.taken_work + weight_of(call) > 2 * ingest_costs::short_commit)
+      && of.taken_work + weight_of(call) > long_weight)
     note(call, shared_resource::ingest_connections);
   count_waiting(call, false);
   committing_large_ = committing_large_ || is_large_call(call);

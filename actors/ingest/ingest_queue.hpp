@@ -31,6 +31,9 @@ public:
 
   enum class connection : std::uint8_t {
     regular,
+    /// The only idle one of several. While tenants compete, it is not for a
+    /// lane that has a long commit in progress.
+    last_regular,
     /// Only for short commits of lanes that have no other in progress.
     reserve,
   };
@@ -75,7 +78,7 @@ private:
   std::string lane_of(const ingest_call& call) const;
   bool make_room(const ingest_call& call, std::size_t max_events,
                  ingest_batch& refused);
-  bool can_start(const lane& of, connection by) const;
+  bool can_start(const lane& of, connection by, time_point now) const;
   void count_waiting(const ingest_call& call, bool waits);
   void start(lane& of, time_point now);
   void drop(lane_map::iterator of, const ingest_call& call);
@@ -88,6 +91,7 @@ private:
   std::size_t waiting_events_ = 0; ///< without large ones
   std::size_t waiting_large_ = 0;
   bool committing_large_ = false;
+  time_point contested_until_; ///< two lanes had calls shortly before
 };
 
 } // namespace postrider::actors

@@ -55,7 +55,10 @@ struct ingest_store_state {
 
   /// One transaction for all calls, then each its own part of the results.
   fresh_ptr commit(ingest_batch calls) {
-    const auto max_work = calls.front()->max_work;
+    const bool is_unbounded = calls.front()->max_work == 0;
+    const auto max_work = is_unbounded && calls.front()->count() > 1
+                              ? work_until_timeout
+                              : calls.front()->max_work;
     // They were told "unknown" while this actor waited for the database; their
     // producers have sent them again by now.
     std::erase_if(calls, [](const auto& call) { return call->answered(); });
@@ -72,7 +75,7 @@ struct ingest_store_state {
     try {
       auto got = write(all, max_work);
       if (!got.excess_work.empty())
-        return turn_back(calls, std::move(all), got);
+        return turn_back(calls, std::move(all), got, is_unbounded);
       record(calls, all, began);
       observe_costs(all, got.results);
       answer(calls, got.results);
@@ -89,9 +92,10 @@ struct ingest_store_state {
   }
 
   /// Nothing was stored. The calls are queued again, with better estimates,
-  /// except a source's, which then offers fewer rows.
+  /// except a source's, which then offers fewer rows. `is_final` means that no
+  /// commit may take more.
   fresh_ptr turn_back(const ingest_batch& calls, std::vector<new_event> all,
-                      const store::ingested& got) {
+                      const store::ingested& got, bool is_final) {
     for (std::size_t i = 0; i < all.size(); ++i)
       counters->costs.raise(all[i].tenant, got.excess_work[i]);
     auto from = std::make_move_iterator(all.begin());
@@ -100,6 +104,8 @@ struct ingest_store_state {
           std::next(from, static_cast<std::ptrdiff_t>(call->count()));
       if (call->alone() && call->count() > 1)
         call->finish(ingest_status::stored, got.results);
+      else if (is_final)
+        call->finish(ingest_status::too_costly, {});
       else
         call->restore({from, to});
       from = to;
@@ -202,6 +208,7 @@ struct ingest_store_state {
     }
   }
 
+  std::int64_t work_until_timeout = 0; ///< on a very fast server
   counters_ptr counters;
   store_watch watch;
   std::unique_ptr<store::ingester> ingester;
@@ -212,6 +219,8 @@ ingest_store(metered_pointer<ingest_store_actor, ingest_store_state> self,
              store_options options) {
   auto& st = self->state;
   st.ingester = std::make_unique<store::ingester>(options.database);
+  st.work_until_timeout =
+      options.database.statement_timeout / std::chrono::microseconds{8};
   st.counters = options.counters;
   st.watch = {ingest_store_state::name, options.log, options.counters};
   return {

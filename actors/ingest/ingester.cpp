@@ -47,8 +47,10 @@ struct ingester_state {
         since = self->clock().now();
       const auto wait = waiting == 0 ? duration::max() : lingers(waiting);
       if (wait <= duration{0}) {
-        if (!commit_some(connection::regular))
-          return;
+        if (!commit_some(idle.size() == 1 && under_way > 0
+                             ? connection::last_regular
+                             : connection::regular))
+          return wake_in(options.linger); // another tenant may come
       } else if (options.inbox->tell_at(waiting == 0 ? 1 : enough())) {
         if (waiting > 0)
           wake_in(wait);
@@ -75,7 +77,7 @@ struct ingester_state {
     if (calls.empty())
       return false;
     const auto began = self->clock().now();
-    const bool is_regular = by == connection::regular;
+    const bool is_regular = by != connection::reserve;
     const auto store = is_regular ? idle.back() : *options.reserve;
     if (is_regular) {
       idle.pop_back();

@@ -104,6 +104,11 @@ std::optional<problem> refusal_of(const ingest_answer& answer) {
     return problem{500, "internal",
                    "a database statement failed and nothing was stored; the "
                    "node's log has the cause"};
+  case status::too_costly:
+    return problem{413, "payload_too_large",
+                   "this batch has more deliveries than can be committed "
+                   "within ingest.timeout; nothing was stored. Send fewer "
+                   "events in each request"};
   case status::draining:
     return try_again("draining",
                      "this node is shutting down; nothing was stored");

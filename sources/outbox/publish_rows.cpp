@@ -151,6 +151,7 @@ batch_outcome publish_rows(std::span<const store::outbox_row> rows,
     stop_at(out, first, source_state::failing,
             "Postrider's database is unavailable");
     break;
+  case ingest_status::too_costly:
   case ingest_status::failed:
     // The caller's next batches are smaller, which isolates the row at fault.
     if (submitted.size() > 1) {

@@ -378,6 +378,7 @@ declare
   applied record;
   first_unchecked bigint; -- an endpoint
   filter_work int := 0;
+  is_too_costly boolean;
   began timestamptz;
   slow_tenants text[] := '{}'; -- their filters are deferred
   late record;
@@ -431,8 +432,18 @@ begin
     end loop;
   end if;
 
+  -- Spares a hopeless batch the loop below.
+  if max_work < cardinality(owners)::bigint * n and cardinality(owners) > n
+     and not routes.filtered then
+    select sum(size) > max_work into is_too_costly
+    from (select sum(is_route) * sum(1 - is_route) as size
+          from (select unnest(owners), 1 union all select unnest(leaders), 0)
+            as both_kinds(leader, is_route)
+          group by leader) as by_leader;
+  end if;
+
   for i in 1 .. n loop
-    exit when total + filter_work > max_work;
+    exit when total + filter_work > max_work or is_too_costly;
     if leaders[i] = i then
       first_routes[i] := next_route;
       while owners[next_route] = i loop
@@ -511,7 +522,8 @@ begin
     end if;
   end loop;
 
-  if greatest(total + filter_work, cardinality(owners)) > max_work then
+  if greatest(total + filter_work, cardinality(owners)) > max_work
+     or is_too_costly then
     counts := null;
     for i, hi in select owner, count(*) from unnest(owners) as owner group by 1 loop
       counts[i] := hi;

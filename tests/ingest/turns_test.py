@@ -79,6 +79,13 @@ class Turns(NodeCase):
             self.db, "select count(*) from postrider.event where tenant = %s",
             noisy), [(2,)])
 
+    def test_a_batch_that_could_never_be_committed_is_refused(self):
+        self.add_endpoints(self.tenant, 2000)
+        response = self.batch(self.tenant, 1000)
+        self.assertEqual(response.status, 413)
+        self.assertIn("Send fewer events", response.json()["detail"])
+        self.assertEqual(self.batch(self.tenant, 2).json()["accepted"], 2)
+
     def test_requests_that_were_too_costly_together_are_each_stored_once(self):
         noisy = self.new_tenant()
         self.add_endpoints(noisy, 500)

@@ -100,6 +100,18 @@ TEST_F(IngestQueue, KeepsTheReserveForCheapCallsOfOtherTenants) {
   EXPECT_EQ(taken[0]->max_work, 4000) << "its estimate may be wrong";
 }
 
+TEST_F(IngestQueue, LeavesTheLastConnectionOnlyWhileTenantsCompete) {
+  for (int i = 0; i < 4; ++i)
+    put("noisy", 1000);
+  take();
+  EXPECT_EQ(lanes(take(connection::last_regular)), names{"noisy"});
+  put("quiet");
+  EXPECT_EQ(lanes(take(connection::last_regular)), names{"quiet"});
+  EXPECT_TRUE(take(connection::last_regular).empty());
+  elapsed_ = 2s;
+  EXPECT_EQ(lanes(take(connection::last_regular)), names{"noisy"});
+}
+
 TEST_F(IngestQueue, SeparatesCallsThatTurnedOutTooCostly) {
   put("noisy");
   put("quiet");
