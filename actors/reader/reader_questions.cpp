@@ -7,6 +7,8 @@ namespace postrider::actors {
 
 using namespace std::chrono;
 
+constexpr std::size_t many_lagging = 256;
+
 void reader_state::go_on() {
   if (busy || partitions.empty())
     return;
@@ -26,6 +28,9 @@ void reader_state::go_on() {
   if (!postponed.empty())
     if (auto rows = take_passable(); !rows.empty())
       return fetch(std::move(rows), 0, {});
+  // So many lagging endpoints always have rows, and the poll below never comes.
+  if (window.skipped().size() > many_lagging && now() >= peek_at)
+    return ask_peek();
   // By turns: in a steady flow there is always something new, and what is due
   // or was left out must not wait for its end.
   for (int tried = 0; tried < 7; ++tried) {
@@ -318,6 +323,7 @@ void reader_state::ask_peek() {
       .then(
           [this](const store::new_rows& got) {
             answered();
+            peek_at = now() + busy_poll();
             const auto before = window.allocated();
             saw(got);
             look_again();

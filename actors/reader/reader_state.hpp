@@ -157,6 +157,7 @@ struct reader_state {
   bool distributed = false; ///< the database is on Citus
   time_point rows_at{};
   time_point shares_at{};
+  time_point peek_at{};
   time_point due_at{};
   time_point sweep_at{};
   time_point refresh_at{};

@@ -171,13 +171,14 @@ std::vector<delivery> read_window::take_handed(handover& from) {
     return out;
   }
   from.skip_to(cursor_);
-  flood_.reset();
   while (const auto* row = from.next(cursor_)) {
     if (row->queued && !take_one(row->row, out))
       break;
     ++cursor_;
     from.skip_to(cursor_);
   }
+  if (!out.empty())
+    flood_.reset();
   note_arrival(out);
   refresh_skipped();
   return out;
