@@ -80,6 +80,10 @@ begin
       overrun := true;
       deadline := clock_timestamp() + allowed;
     end if;
+    if postrider.is_left_out(predicate) then
+      select p into predicate from /*citus: postrider.coordinator, */
+                                   postrider.predicate_of(endpoints[checked + 1]) as p;
+    end if;
     if pg_column_size(predicate) <= harmless then
       matches := jsonb_path_match(body, predicate, variables, true);
     elsif predicate is null then
@@ -250,7 +254,8 @@ begin
          array_agg(max_age), array_agg(intake),
          array_agg(case intake when 'cancelled'
                                then postrider.cancel_reason(endpoint) end),
-         array_agg(predicate), count(predicate) > 0, now()
+         array_agg(case when predicate is not null then postrider.unless_large(predicate) end),
+         count(predicate) > 0, now()
   into routes
   from (select * from (
         select o, r.*
@@ -268,6 +273,16 @@ begin
                               where t.id = tenants[o] collate "C" offset 0))
         limit max_routes) as found
         order by o, endpoint) as route;
+  -- A batch would otherwise read each large predicate for every event.
+  if routes.filtered and cardinality(types) > 1 then
+    routes.predicates := array(
+      select case when postrider.is_left_out(predicate)
+                   and sum(postrider.is_left_out(predicate)::int) over (order by r) <= 128
+                  then (select postrider.predicate_of(endpoint)) else predicate end
+      from unnest(routes.endpoints, routes.predicates) with ordinality
+             as route(endpoint, predicate, r)
+      order by r);
+  end if;
   return routes;
 end $$;
 
@@ -803,7 +818,9 @@ begin
     intakes[routes] := route.intake;
     if route.predicate is not null then
       filtered := array_append(filtered, route.endpoint);
-      predicates := array_append(predicates, route.predicate);
+      predicates := array_append(predicates,
+                                 case when cardinality(filtered) <= 128 then route.predicate
+                                      else unless_large(route.predicate) end);
     end if;
   end loop;
   deliveries := routes;
@@ -1236,7 +1253,7 @@ begin
     select s.event, array_agg(s.id order by s.id) as ids,
            array_agg(s.endpoint order by s.id) as endpoints,
            array_agg(case when s.unchecked
-                          then (select e.filter_predicate from endpoint as e
+                          then (select unless_large(e.filter_predicate) from endpoint as e
                                 where e.id = s.endpoint) end
                      order by s.id) as predicates
     from (select * from scheduled_delivery as s
@@ -1286,6 +1303,25 @@ begin
   end if;
   new.version := nextval('postrider.endpoint_version');
   return new;
+end $$;
+
+create or replace function postrider.unless_large(predicate jsonpath)
+returns jsonpath
+language sql stable as $$
+  select case when pg_column_size($1) > 2048 or pg_column_compression($1) is not null
+              then 'null' else $1 end
+$$;
+
+create or replace function postrider.is_left_out(predicate jsonpath) returns boolean
+language sql stable as $$
+  select pg_column_size($1) <= 16 and $1::text = 'null'
+$$;
+
+create or replace function postrider.predicate_of(endpoint bigint)
+returns setof jsonpath
+language plpgsql stable rows 1 as $$
+begin
+  return query select e.filter_predicate from postrider.endpoint as e where e.id = $1;
 end $$;
 
 revoke execute on all functions in schema postrider from public;

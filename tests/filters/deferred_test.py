@@ -106,6 +106,31 @@ class Deferred(NodeCase):
             self.assertGreater(self.deferred(), 0)
         self.assertEqual(self.arrived(), [])
 
+    def test_routes_carry_few_large_filters_and_all_are_applied(self):
+        values = [f"value-{i}" for i in range(400)]
+        self.endpoint("model", {"payload": {"v": values}})
+        sql(self.db, """
+            with made as (
+              insert into postrider.endpoint
+                (public_id, tenant, url, partition, filter, filter_predicate,
+                 filter_cost)
+              select gen_random_uuid(), tenant, url, partition, filter,
+                     filter_predicate, filter_cost
+              from postrider.endpoint, generate_series(1, 149)
+              where tenant = %s returning id, tenant)
+            insert into postrider.subscription (tenant, pattern, endpoint)
+            select tenant, '*', id from made""", self.tenant)
+        self.assertEqual(sql(self.db, """
+            select count(*) from unnest((postrider.route_events(
+              %s, '{a,a}')).predicates) as p where pg_column_size(p) > 2048""",
+                             [self.tenant] * 2), [(128,)])
+        self.publish({"n": 0, "v": "other"})
+        self.api.call("POST", "/v1/events/batch", [
+            {"tenant": self.tenant, "type": "a.b", "payload": {"n": n, "v": v}}
+            for n, v in ((1, "other"), (2, values[-1]))])
+        poll_equal(self.deferred, 0)
+        poll_equal(self.arrived, [2] * 150)
+
     def test_an_order_group_waits_together(self):
         self.endpoint("one", wanting(1), order_group="g")
         self.endpoint("two", types=["other"], order_group="g")

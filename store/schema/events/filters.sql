@@ -39,6 +39,10 @@ begin
       overrun := true;
       deadline := clock_timestamp() + allowed;
     end if;
+    if postrider.is_left_out(predicate) then
+      select p into predicate from /*citus: postrider.coordinator, */
+                                   postrider.predicate_of(endpoints[checked + 1]) as p;
+    end if;
     if pg_column_size(predicate) <= harmless then
       matches := jsonb_path_match(body, predicate, variables, true);
     elsif predicate is null then
@@ -192,6 +196,27 @@ begin
   end;
 exception when others then
   return '{}';
+end $$;
+
+-- A stored predicate, or a placeholder if it is large: those of 10,000 endpoints
+-- can take a gigabyte. `apply_filters` reads it if it gets that far.
+create or replace function postrider.unless_large(predicate jsonpath)
+returns jsonpath
+language sql stable as $$
+  select case when pg_column_size($1) > 2048 or pg_column_compression($1) is not null
+              then 'null' else $1 end
+$$;
+
+create or replace function postrider.is_left_out(predicate jsonpath) returns boolean
+language sql stable as $$
+  select pg_column_size($1) <= 16 and $1::text = 'null'
+$$;
+
+create or replace function postrider.predicate_of(endpoint bigint)
+returns setof jsonpath
+language plpgsql stable rows 1 as $$
+begin
+  return query select e.filter_predicate from postrider.endpoint as e where e.id = $1;
 end $$;
 
 create or replace function postrider.filter_cost_of(endpoint bigint)

@@ -62,7 +62,9 @@ begin
     intakes[routes] := route.intake;
     if route.predicate is not null then
       filtered := array_append(filtered, route.endpoint);
-      predicates := array_append(predicates, route.predicate);
+      predicates := array_append(predicates,
+                                 case when cardinality(filtered) <= 128 then route.predicate
+                                      else unless_large(route.predicate) end);
     end if;
   end loop;
   deliveries := routes;

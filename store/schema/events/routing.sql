@@ -78,7 +78,8 @@ begin
          array_agg(max_age), array_agg(intake),
          array_agg(case intake when 'cancelled'
                                then postrider.cancel_reason(endpoint) end),
-         array_agg(predicate), count(predicate) > 0, now()
+         array_agg(case when predicate is not null then postrider.unless_large(predicate) end),
+         count(predicate) > 0, now()
   into routes
   from (select * from (
         select o, r.*
@@ -96,6 +97,16 @@ begin
                               where t.id = tenants[o] collate "C" offset 0))
         limit max_routes) as found
         order by o, endpoint) as route;
+  -- A batch would otherwise read each large predicate for every event.
+  if routes.filtered and cardinality(types) > 1 then
+    routes.predicates := array(
+      select case when postrider.is_left_out(predicate)
+                   and sum(postrider.is_left_out(predicate)::int) over (order by r) <= 128
+                  then (select postrider.predicate_of(endpoint)) else predicate end
+      from unnest(routes.endpoints, routes.predicates) with ordinality
+             as route(endpoint, predicate, r)
+      order by r);
+  end if;
   return routes;
 end $$;
 

@@ -92,7 +92,7 @@ begin
     select s.event, array_agg(s.id order by s.id) as ids,
            array_agg(s.endpoint order by s.id) as endpoints,
            array_agg(case when s.unchecked
-                          then (select e.filter_predicate from endpoint as e
+                          then (select unless_large(e.filter_predicate) from endpoint as e
                                 where e.id = s.endpoint) end
                      order by s.id) as predicates
     from (select * from scheduled_delivery as s
