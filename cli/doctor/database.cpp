@@ -72,7 +72,7 @@ check_result check_connections(const store::database_facts& found) {
       fmt::format("{} of {}", found.connections, found.max_connections)};
   if (found.max_connections - found.connections < 20) {
     out.what = verdict::warn;
-    out.hint = "a node needs about 16 connections: raise max_connections";
+    out.hint = "a node needs about 18 connections: raise max_connections";
   }
   return out;
 }

@@ -205,10 +205,10 @@ class Rendering(unittest.TestCase):
         self.assertNotIn("hunter2", notes(DOUBTFUL))
 
     def test_notes_count_the_connections_of_a_rollout(self):
-        self.assertIn("up to 64 database connections. A rollout needs 96, "
-                      "and up to 128", notes(MINIMAL))
-        # Three API pods with 20 each, and no workers.
-        self.assertIn("up to 60 database connections. A rollout needs 80,",
+        self.assertIn("up to 72 database connections. A rollout needs 108, "
+                      "and up to 144", notes(MINIMAL))
+        # Three API pods with 22 each, and no workers.
+        self.assertIn("up to 66 database connections. A rollout needs 88,",
                       notes(MINIMAL + """
 api: {replicas: 3}
 worker: {replicas: 0}

@@ -25,8 +25,8 @@ config:
     delay: 5s
     timeout: 20s
 
-# Each pod uses up to 16 database connections, and a rollout adds pods: these
-# defaults need 96.
+# Each pod uses up to 18 database connections, and a rollout adds pods: these
+# defaults need 108.
 api:
   replicas: 2
   resources:

@@ -66,7 +66,7 @@ yes
 {{/* How many database connections the release needs; see docs/operating.md. */}}
 {{- define "postrider.connectionsNote" -}}
 {{- $config := .Values.config -}}
-{{- $perPod := add 12 (dig "ingest" "connections" nil $config | default 2) (dig "storage" "query_connections" nil $config | default 2) -}}
+{{- $perPod := add 14 (dig "ingest" "connections" nil $config | default 2) (dig "storage" "query_connections" nil $config | default 2) -}}
 {{- $forSources := 0 -}}
 {{- range $config.source -}}
   {{- if not (or .provider (eq (lower (toString .kind)) "webhook")) }}{{ $forSources = 2 }}{{ end -}}
