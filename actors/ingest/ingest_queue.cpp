@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <queue>
-#include <ranges>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -221,7 +220,8 @@ void ingest_queue::release(const ingest_batch& taken) {
 }
 
 void ingest_queue::put_back(const ingest_batch& taken, time_point now) {
-  for (const auto& call : std::views::reverse(taken)) {
+  for (auto at = taken.rbegin(); at != taken.rend(); ++at) {
+    const auto& call = *at;
     if (call->answered()) {
       release({call});
       continue;

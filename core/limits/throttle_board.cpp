@@ -10,8 +10,9 @@ void throttle_board::note(const std::string& tenant, shared_resource resource,
   if (found == entries_.end()) {
     if (entries_.size() >= max_entries)
       return;
-    found = entries_.emplace(std::pair{tenant, resource},
-                             entry{tenant, resource, now, now})
+    found = entries_
+                .emplace(std::pair{tenant, resource},
+                         entry{tenant, resource, now, now})
                 .first;
   }
   found->second.last = now;

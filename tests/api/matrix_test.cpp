@@ -30,10 +30,6 @@ const std::map<std::string, std::string, std::less<>> bodies{
     {"POST /api/v1/app/{app}/msg/precheck/active", R"({"eventType":"a.b"})"},
 };
 
-std::string name_of(const api::route& one) {
-  return std::string{one.method} + " " + std::string{one.path};
-}
-
 std::string body_for(const api::route& one) {
   const auto found = bodies.find(name_of(one));
   return found == bodies.end() ? "{}" : found->second;

@@ -24,7 +24,7 @@ protected:
     request.tenant = tenant;
     return request;
   }
-  std::future<attempt_result> start(http_request request) {
+  std::future<attempt_result> start(const http_request& request) {
     return std::async(std::launch::async,
                       [this, request] { return post(client_, request); });
   }
