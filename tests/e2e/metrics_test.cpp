@@ -217,7 +217,7 @@ TEST_F(Metrics, HaveLabelsFromClosedListsOnly) {
             "level",    "listener", "loop",   "outcome", "phase",     "query",
             "range",    "reason",   "reused", "scheme",  "source",    "state",
             "storage",  "table",    "result", "to",      "how",       "health",
-            "protocol", "resumed",  "task"}
+            "protocol", "resumed",  "task",   "resource"}
                          .contains(name)))
             << name;
         EXPECT_TRUE(std::regex_match(value, word)) << name << "=" << value;

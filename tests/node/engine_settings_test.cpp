@@ -16,7 +16,8 @@ TEST(EngineSettings, MakeTheDefaultPolicyOutOfTheUntouchedConfiguration) {
 
 TEST(EngineSettings, TakeEveryKeyOfHealthAndLimits) {
   config::config from;
-  from.health = {"auto", 2, 4, 7s, 0.25, 9, 30s, {1s, 2s}, 1h, "shed", 77, 3};
+  from.health = {"auto",   2,  4,      7s, 0.25, 9, 30s,
+                 {1s, 2s}, 1h, "shed", 77, 5,    3};
   from.limits = {"node", 8, 1.5};
   const auto made = app::live_options(from);
   health_policy wanted;
@@ -32,6 +33,7 @@ TEST(EngineSettings, TakeEveryKeyOfHealthAndLimits) {
   wanted.held_max = 77;
   wanted.ramp_start = 3;
   EXPECT_EQ(made.health, wanted);
+  EXPECT_EQ(made.paused_max, 5);
   EXPECT_EQ(made.tenant_max_in_flight, 8);
   EXPECT_EQ(made.tenant_rate, 1.5);
 }
