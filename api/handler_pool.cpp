@@ -36,7 +36,8 @@ std::chrono::nanoseconds thread_cpu_time() {
          + std::chrono::nanoseconds{time.tv_nsec};
 }
 
-void run_step(handler_pool::step then, call_ptr request) {
+template <class Step>
+void run_step(const Step& then, call_ptr request) {
   is_in_step = true;
   try {
     then(std::move(request));
@@ -90,6 +91,15 @@ public:
       steps_to_watch = 16;
   }
 
+  void resume(const call_ptr& request, const std::string& tenant,
+              std::function<void()> rest) {
+    const queued_step then = [rest = std::move(rest)](const call_ptr&) {
+      rest();
+    };
+    if (!enqueue(request, tenant, then))
+      then(request);
+  }
+
   void close() {
     std::vector<std::thread> threads;
     std::vector<call_ptr> waiting;
@@ -108,14 +118,16 @@ public:
   }
 
 private:
+  using queued_step = std::function<void(call_ptr)>;
   struct job {
     call_ptr request;
-    step then;
+    queued_step then;
     std::string kind;
     bool is_large;
   };
 
-  std::chrono::nanoseconds run_measured(step then, call_ptr request,
+  std::chrono::nanoseconds run_measured(const queued_step& then,
+                                        call_ptr request,
                                         const std::string& kind) {
     const auto before = thread_cpu_time();
     run_step(then, std::move(request));
@@ -125,7 +137,8 @@ private:
     return used;
   }
 
-  bool enqueue(const call_ptr& request, const std::string& tenant, step then) {
+  bool enqueue(const call_ptr& request, const std::string& tenant,
+               const queued_step& then) {
     const auto kind = kind_of_request(*request, tenant);
     // The platform publishes for every tenant, and only a parsed body says for
     // which. At least its small requests do not wait behind its large ones.
@@ -160,8 +173,8 @@ private:
       if (!queue_.empty())
         wake_.notify_one(); // the last job's end may have freed two
       lock.unlock();
-      const auto used =
-          run_measured(one.then, std::move(one.request), one.kind);
+      const auto used = run_measured(std::exchange(one.then, {}),
+                                     std::move(one.request), one.kind);
       lock.lock();
       runs_large_ = runs_large_ && !one.is_large;
       queue_.done(next->caller, used, clock::now());
@@ -195,6 +208,11 @@ void handler_pool::run(call_ptr request, const std::string& tenant,
   impl_->run(std::move(request), tenant, is_costly, then);
 }
 
+void handler_pool::resume(const call_ptr& request, const std::string& tenant,
+                          std::function<void()> rest) {
+  impl_->resume(request, tenant, std::move(rest));
+}
+
 void handler_pool::close() {
   impl_->close();
 }
@@ -215,6 +233,13 @@ void in_turn(call_ptr request, handler_pool::step then) {
 void run_handler(call_ptr request) {
   const auto handle = request->chosen->handle;
   in_turn(std::move(request), handle);
+}
+
+resume_fn resume_in_turn(call_ptr request) {
+  return [request = std::move(request)](const std::string& tenant,
+                                        std::function<void()> job) {
+    request->on->handlers->resume(request, tenant, std::move(job));
+  };
 }
 
 } // namespace postrider::api

@@ -1,8 +1,10 @@
 #pragma once
 
 #include "api/common/call.hpp"
+#include "ingest/judged_ingest.hpp"
 
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <string>
 
@@ -31,6 +33,10 @@ public:
   void run(call_ptr request, const std::string& tenant, bool is_costly,
            step then);
 
+  /// Queues the rest of a request that has waited for something else.
+  void resume(const call_ptr& request, const std::string& tenant,
+              std::function<void()> rest);
+
   /// Responds with 503 to what waits and ends the threads.
   void close();
 
@@ -44,5 +50,8 @@ void in_turn(call_ptr request, handler_pool::step then);
 
 /// Runs the route's handler in that way.
 void run_handler(call_ptr request);
+
+/// For `ingest_pipeline::submit`: resumes the call through the pool.
+resume_fn resume_in_turn(call_ptr request);
 
 } // namespace postrider::api

@@ -93,15 +93,24 @@ void merge(std::vector<ingest_result>& all, std::vector<ingest_result> stored) {
   }
 }
 
+bool has_schema(const known_types* types,
+                const std::vector<new_event>& events) {
+  return types && std::ranges::any_of(events, [&](const new_event& one) {
+           return types->contains(one.type)
+                  || types->contains(one.original_type);
+         });
+}
+
 class judge_of_events : public std::enable_shared_from_this<judge_of_events> {
 public:
   judge_of_events(ingest_fn ingest, query_fn query)
       : ingest_{std::move(ingest)}, query_{std::move(query)} {}
 
-  void take(std::vector<new_event> events, ingest_callback done) {
+  void take(std::vector<new_event> events, ingest_callback done,
+            const resume_fn& resume) {
     const auto known = types_.find(type_directory::clock::now());
     if (known.wait)
-      return wait(std::move(events), std::move(done));
+      return wait(std::move(events), std::move(done), resume);
     if (known.read_again)
       read_beside();
     pass_on(known.types.get(), std::move(events), std::move(done));
@@ -112,10 +121,7 @@ public:
 private:
   void pass_on(const known_types* types, std::vector<new_event> events,
                ingest_callback done) {
-    const auto concerned = [&](const new_event& one) {
-      return types->contains(one.type) || types->contains(one.original_type);
-    };
-    if (!types || std::ranges::none_of(events, concerned))
+    if (!has_schema(types, events))
       return ingest_(std::move(events), std::move(done));
     auto [results, taken] = judge_all(*types, std::move(events));
     if (taken.empty())
@@ -133,17 +139,25 @@ private:
 
   /// Reads the types first: an event must not slip past a schema because the
   /// node has slept.
-  void wait(std::vector<new_event> events, ingest_callback done) {
+  void wait(std::vector<new_event> events, ingest_callback done,
+            const resume_fn& resume) {
     const auto waiting =
         std::make_shared<std::pair<std::vector<new_event>, ingest_callback>>(
             std::move(events), std::move(done));
-    const auto go_on = [self = shared_from_this(),
-                        waiting](ingest_status if_unknown) {
+    const auto go_on = [self = shared_from_this(), waiting,
+                        resume](ingest_status if_unknown) {
       auto& [held, answer] = *waiting;
       if (self->types_.knows_nothing())
         return answer({if_unknown, {}});
       const auto known = self->types_.find(type_directory::clock::now());
-      self->pass_on(known.types.get(), std::move(held), std::move(answer));
+      const auto job = [self, waiting, types = known.types] {
+        self->pass_on(types.get(), std::move(waiting->first),
+                      std::move(waiting->second));
+      };
+      if (resume && has_schema(known.types.get(), held))
+        resume(std::string{held.front().tenant}, job);
+      else
+        job();
     };
     types_.begin_reading();
     ask(go_on);

@@ -9,8 +9,14 @@
 
 namespace postrider::api {
 
+/// Runs the validation of a call that had to wait for the schemas, so that it
+/// does not hold up the query thread that read them. If empty, it runs there.
+using resume_fn =
+    std::function<void(const std::string& tenant, std::function<void()> job)>;
+
 struct validating_ingest {
-  ingest_fn submit;
+  std::function<void(std::vector<new_event>, ingest_callback, const resume_fn&)>
+      submit;
   std::function<void()> invalidate; ///< drops the cached schemas
 };
 

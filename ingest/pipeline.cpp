@@ -9,14 +9,25 @@
 
 namespace postrider {
 
+namespace {
+
+api::validating_ingest without_validation(ingest_fn commit) {
+  return {[commit = std::move(commit)](std::vector<new_event> events,
+                                       ingest_callback done,
+                                       const api::resume_fn&) {
+            commit(std::move(events), std::move(done));
+          },
+          [] {}};
+}
+
+} // namespace
+
 ingest_pipeline::ingest_pipeline(ingest_fn commit, query_fn query,
                                  std::shared_ptr<tracing::tracer> tracer)
     : query_{std::move(query)},
       tracer_{std::move(tracer)},
-      validated_{std::move(commit), [] {}} {
-  if (query_)
-    validated_ = api::with_judged_events(std::move(validated_.submit), query_);
-}
+      validated_{query_ ? api::with_judged_events(std::move(commit), query_)
+                        : without_validation(std::move(commit))} {}
 
 void ingest_pipeline::configure(double events_per_second,
                                 std::int64_t daily_bytes) {
@@ -78,26 +89,29 @@ std::string ingest_pipeline::limits_error() {
 }
 
 void ingest_pipeline::submit(std::vector<new_event> events,
-                             ingest_callback done) {
+                             ingest_callback done,
+                             const api::resume_fn& resume) {
   refresh_limits(intake_limits::time_point::clock::now());
   if (tracer_)
     done = trace_ingest(tracer_, events, std::move(done));
   if (!days_.limited() && !months_.limited())
-    return validated_.submit(std::move(events), std::move(done));
+    return validated_.submit(std::move(events), std::move(done), resume);
   auto all = quota_use::count_all(days_, months_, std::move(events));
   if (all.taken.empty())
     return done({ingest_status::stored, std::move(all.results)});
   auto taken = std::move(all.taken);
   validated_.submit(
-      std::move(taken), [of = shared_from_this(), all = std::move(all),
-                         done = std::move(done)](ingest_answer said) mutable {
+      std::move(taken),
+      [of = shared_from_this(), all = std::move(all),
+       done = std::move(done)](ingest_answer said) mutable {
         quota_use::give_back(of->days_, of->months_, all.portions, said);
         if (said.what == ingest_status::stored) {
           quota_use::merge(all.results, std::move(said.results));
           said.results = std::move(all.results);
         }
         done(std::move(said));
-      });
+      },
+      resume);
 }
 
 void ingest_pipeline::share_counts() {

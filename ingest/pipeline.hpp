@@ -44,7 +44,8 @@ public:
 
   /// Commits the events that pass the checks. A rejected one gets `over_quota`
   /// or `schema_mismatch` in its position among the results.
-  void submit(std::vector<new_event> events, ingest_callback done);
+  void submit(std::vector<new_event> events, ingest_callback done,
+              const api::resume_fn& resume = {});
 
   /// Makes the next `submit` read the schemas again.
   void types_changed() const { validated_.invalidate(); }

@@ -4,6 +4,7 @@
 #include "api/events/event_body.hpp"
 #include "api/events/event_encoding.hpp"
 #include "api/events/ingest_answers.hpp"
+#include "api/handler_pool.hpp"
 #include "api/openapi/components.hpp"
 #include "api/receive_body.hpp"
 #include "api/routes.hpp"
@@ -213,7 +214,8 @@ void publish_items(call_ptr request, event_encoding encoding) {
       std::move(events),
       [request, read = std::move(read)](const ingest_answer& said) {
         finish(*request, said, read);
-      });
+      },
+      resume_in_turn(request));
 }
 
 void post_batch(call_ptr request) {

@@ -7,6 +7,7 @@
 #include "api/events/ingest_answers.hpp"
 #include "api/events/wait_for_outcome.hpp"
 #include "api/events/waiting_room.hpp"
+#include "api/handler_pool.hpp"
 #include "api/openapi/bodies.hpp"
 #include "api/openapi/components.hpp"
 #include "api/receive_body.hpp"
@@ -157,7 +158,8 @@ void post_event(call_ptr request) {
       std::move(events),
       [request, source, wait, key = std::move(key)](const ingest_answer& said) {
         finish(request, said, source, key, wait);
-      });
+      },
+      resume_in_turn(request));
 }
 
 const shape accepted_event{

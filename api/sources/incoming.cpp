@@ -107,7 +107,8 @@ void submit_webhook(const call_ptr& request, new_event event,
                     ingest_callback done) {
   std::vector<new_event> events;
   events.push_back(std::move(event));
-  request->on->engine.ingest->submit(std::move(events), std::move(done));
+  request->on->engine.ingest->submit(std::move(events), std::move(done),
+                                     resume_in_turn(request));
 }
 
 /// `said` calls the request a duplicate. It is none if the earlier event came

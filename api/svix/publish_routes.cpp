@@ -2,6 +2,7 @@
 #include "api/common/names.hpp"
 #include "api/events/event_body.hpp"
 #include "api/events/ingest_answers.hpp"
+#include "api/handler_pool.hpp"
 #include "api/receive_body.hpp"
 #include "api/routes.hpp"
 #include "api/svix/app_directory.hpp"
@@ -190,7 +191,8 @@ void submit_message(const call_ptr& request, new_event event,
       [request, source, row = std::move(row),
        payload = std::move(payload)](const ingest_answer& said) {
         finish(*request, said, source, row, payload);
-      });
+      },
+      resume_in_turn(request));
 }
 
 void post_message(call_ptr request) {

@@ -37,6 +37,31 @@ protected:
   }
 };
 
+TEST_F(api_event_types, AreNotAppliedByTheQueryThatReadsThem) {
+  ASSERT_EQ(put_type("reject").status, 201);
+  store::catalog db{url_};
+  const auto validated = api::with_judged_events(
+      [](const auto&, const auto&) { ADD_FAILURE() << "it was committed"; },
+      [&](const asker&, const auto& job, const auto&) { job(db); });
+  new_event event;
+  event.tenant = "acme";
+  event.type = "order.created";
+  event.payload = "{}";
+  std::vector<ingest_result> results;
+  std::function<void()> rest;
+  validated.submit(
+      {event}, [&](const ingest_answer& said) { results = said.results; },
+      [&](const std::string& tenant, std::function<void()> job) {
+        EXPECT_EQ(tenant, "acme");
+        rest = std::move(job);
+      });
+  EXPECT_TRUE(results.empty());
+  ASSERT_TRUE(rest);
+  rest();
+  ASSERT_EQ(results.size(), 1U);
+  EXPECT_EQ(results[0].what, ingest_result::status::schema_mismatch);
+}
+
 TEST_F(api_event_types, AreMadeReadListedAndDeleted) {
   const auto made = put_type("reject", order_schema,
                              R"(,"description":"An order is there",)"

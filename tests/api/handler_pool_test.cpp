@@ -32,6 +32,13 @@ protected:
     pool_.run(std::move(request), tenant, false, step);
   }
 
+  void resume(const std::string& tenant, const std::string& name) {
+    const auto request = std::make_shared<call>();
+    request->respond = [](const net::server_response&) {};
+    request->id = name;
+    pool_.resume(request, tenant, [request] { step(request); });
+  }
+
   std::string started() {
     const std::lock_guard lock{mutex_};
     return started_;
@@ -87,6 +94,16 @@ TEST_F(HandlerPool, OneTenantLeavesAThreadToTheOthers) {
   EXPECT_EQ(throttled_, "noisy");
   release();
   EXPECT_TRUE(have_started("hold small* medium 1 2 3 "));
+}
+
+TEST_F(HandlerPool, AResumedRequestWaitsForItsTenantsTurn) {
+  run("noisy", "hold", medium);
+  ASSERT_TRUE(have_started("hold "));
+  resume("noisy", "own");
+  resume("quiet", "other");
+  ASSERT_TRUE(have_started("hold other "));
+  release();
+  EXPECT_TRUE(have_started("hold other own "));
 }
 
 TEST_F(HandlerPool, LargeBodiesGoOneAtATime) {
