@@ -337,6 +337,17 @@ class HistoryRules(HistoryCase):
         self.end(5, self.publish(4), "endpoint_disabled")
         self.expect("false-reason")
 
+    def test_evicted_only_beyond_the_limit_of_a_paused_endpoint(self):
+        self.seen.paused_max = 1
+        self.call(1, "pause")
+        self.end(3, self.publish(2), "evicted")
+        self.expect("false-reason")
+        self.call(4, "resume")
+        self.send(5, self.publish(2.5))
+        self.expect()
+        self.seen.calls.clear()
+        self.expect("false-reason")
+
     def test_sent_after_cancel(self):
         for status, at, rules in ((200, 3, ["sent-after-cancel"]), (202, 3, []),
                                   (202, 30, ["sent-after-cancel"])):

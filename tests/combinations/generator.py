@@ -9,9 +9,9 @@ import random
 
 from lifetime_generator import add_lifetimes
 from outage_generator import add_outages
-from settings import (AT_START, ENDPOINT_FIELDS, GRANTS, GROUP_FIELDS,
-                      LARGE_BYTES, LARGE_STREAMS, PROVIDERS, RELOADABLE,
-                      SHARED_SOURCES, SOURCES, WEBHOOKS, draw)
+from settings import (AT_START, BACKLOG_LIMITS, ENDPOINT_FIELDS, GRANTS,
+                      GROUP_FIELDS, LARGE_BYTES, LARGE_STREAMS, PROVIDERS,
+                      RELOADABLE, SHARED_SOURCES, SOURCES, WEBHOOKS, draw)
 
 SECONDS = 14
 TENANTS = 10
@@ -226,4 +226,6 @@ def generate(seed):
             f"t{TENANTS}": limited_tenant(rng, f"t{TENANTS}")},
         "old_snapshot": seed % 3 == 1,
         "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}
+    # With its own random stream, which leaves the rest of the script as it is.
+    script["config"] |= draw(random.Random(f"paused {seed}"), BACKLOG_LIMITS)
     return add_outages(add_lifetimes(script, seed, SECONDS), seed, SECONDS)

@@ -93,6 +93,17 @@ def has_cause(facts, delivery, attempt, since):
             transitions = facts.seen.transitions.get(endpoint)
             return transitions is None or any(
                 state == "suspended" for _, state in transitions)
+        case "evicted":
+            # endpoints.md: only a pause has a limit that a script can reach.
+            backlog = sum(
+                one.endpoint == endpoint
+                and (one.state in OPEN_STATES
+                     or one.attempts[-1].ended > attempt.ended - GRACE)
+                for one in facts.deliveries)
+            return backlog > facts.seen.paused_max and any(
+                call.began < attempt.ended + GRACE and since < resumed + GRACE
+                for call, _, resumed
+                in facts.periods(endpoint, "pause", "resume"))
         case "expired":
             max_age = min(retry_option(settings, "max_age", math.inf)
                           for settings in versions)

@@ -167,6 +167,7 @@ class Report:
 class Observations:
     """Everything about one tenant. Endpoints go by their script names."""
     tenant: str
+    paused_max: float = math.inf
     versions: dict[str, list[Version]] = field(default_factory=dict)
     events: dict[str, Event] = field(default_factory=dict)
     # What was handed to sources, and the events that each key has in the end.

@@ -99,6 +99,9 @@ ON_EVERY_NODE = {
     "retention.hold_ddl": ["off", "off", "off", "on"],
 }
 PAYLOAD_LIFETIMES = ["delivered", "delivered", "1s", "3s", "1h"]
+BACKLOG_LIMITS = {
+    "health.paused_max": [5, 1_000_000, 1_000_000],
+}
 AT_START = {
     "delivery.notify": ["on", "on", "off"],
     "node.threads": [1, 2],

@@ -1,4 +1,5 @@
 """Performs one tenant's steps, one at a time, and records each call."""
+import math
 import time
 
 from harness import TLS_CERT, TLS_KEY, sql
@@ -17,7 +18,8 @@ class Tenant:
     def __init__(self, name, cluster, receiver, broker, sqs, outboxes, queue):
         self.name, self.cluster = name, cluster
         self.receiver, self.broker, self.sqs = receiver, broker, sqs
-        self.seen = Observations(name)
+        self.seen = Observations(
+            name, cluster.config.get("health.paused_max", math.inf))
         self.sources = SourceProducer(cluster, self.seen, outboxes, queue)
         self.producer = Producer(cluster, self.seen, self.sources)
         self.ids = {}
