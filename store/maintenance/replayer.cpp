@@ -26,7 +26,7 @@ constexpr double steps_a_second = 2;
 
 // Whoever has one locked is doing its step. Kinds that a newer version makes
 // are for its nodes. Which it is, is kept in `doing_` before anything can go
-// wrong.
+// wrong. Tenants take turns: $1 had the last one.
 constexpr const char* take_sql = R"(
 select id, public_id, kind, tenant, which, endpoints, event, type, error, rate,
        (select e.public_id from postrider.endpoint e where e.id = endpoints[1])
@@ -34,11 +34,13 @@ select id, public_id, kind, tenant, which, endpoints, event, type, error, rate,
        postrider.epoch_ms(since) as since,
        postrider.epoch_ms(until) as until,
        (extract(epoch from created_at) * 1000000)::int8 as created_at,
-       after_event, after_delivery, upto_delivery, status_class
+       after_event, after_delivery, upto_delivery, status_class,
+       filtered_event, checked_endpoints, rejected_endpoints
 from postrider.operation
 where state = 'running' and least(next_at, due_at) <= now()
   and kind in ('replay', 'retry', 'bulk_replay', 'erase', 'recover')
-order by least(next_at, due_at) limit 1 for update skip locked)";
+order by coalesce(tenant, '') <= $1, coalesce(tenant, ''), least(next_at, due_at)
+limit 1 for update skip locked)";
 
 // A replay and a recovery each skip what the other has queued, but cannot see
 // it before it commits. So a step of a recovery runs alone.
@@ -51,7 +53,8 @@ constexpr const char* recovery_step_lock =
 constexpr const char* move_sql = R"(
 update postrider.operation
 set after_event = $2::uuid, after_delivery = $3::int8, done = done + $4::int8,
-    skipped = skipped + $5::int8,
+    skipped = skipped + $5::int8, filtered_event = $7::uuid,
+    checked_endpoints = $8::int8[], rejected_endpoints = $9::int8[],
     next_at = case when due_at is null
                    then now() + $4::int8 / rate * interval '1 s'
                    else next_at end,
@@ -87,6 +90,11 @@ replay_order read_order(const pqxx::row& row) {
   out.after_delivery = row["after_delivery"].as<std::int64_t>();
   out.upto_delivery = row["upto_delivery"].as<std::int64_t>();
   out.created_at = row["created_at"].as<std::int64_t>();
+  out.filtered_event = optional_text_of(row["filtered_event"]);
+  if (out.filtered_event) {
+    out.checked_endpoints = text_of(row["checked_endpoints"]);
+    out.rejected_endpoints = text_of(row["rejected_endpoints"]);
+  }
   return out;
 }
 
@@ -97,6 +105,9 @@ struct progress {
   std::string after_event = to_string(uuid{});
   std::int64_t after_delivery = 0;
   bool more = false;
+  std::optional<std::string> filtered_event; ///< see `replay_order`
+  std::optional<std::string> checked_endpoints;
+  std::optional<std::string> rejected_endpoints;
 };
 
 /// So many that some steps a second make the rate.
@@ -119,9 +130,14 @@ progress make_again(transaction& work, const pqxx::row& of) {
       scans_deliveries(order.of) ? deliveries_per_step(work, most) : looks;
   const auto did = replay_query{order, scanned, most}.make(work);
   const auto made = did["made"].as<std::int64_t>();
-  return {made, did["taken"].as<std::int64_t>() - made,
-          text_of(did["after_event"]), did["after_delivery"].as<std::int64_t>(),
-          did["more"].as<bool>()};
+  return {made,
+          did["taken"].as<std::int64_t>() - made,
+          text_of(did["after_event"]),
+          did["after_delivery"].as<std::int64_t>(),
+          did["more"].as<bool>(),
+          optional_text_of(did["filtered_event"]),
+          optional_text_of(did["checked_endpoints"]),
+          optional_text_of(did["rejected_endpoints"])};
 }
 
 progress put_back(transaction& work, const pqxx::row& of) {
@@ -203,12 +219,13 @@ public:
     doing.reset();
     // A node that is stopped in between must not keep the others from it.
     work.exec0("set local idle_in_transaction_session_timeout = '10s'");
-    const auto due = work.exec(take_sql);
+    const auto due = work.exec_params(take_sql, last_tenant);
     if (due.empty())
       return std::nullopt;
     const auto& row = due[0];
     const auto key = row["id"].as<std::int64_t>();
     doing = key;
+    last_tenant = optional_text_of(row["tenant"]).value_or("");
     work.exec(share_retention_lock);
     const auto kind = text_of(row["kind"]);
     const auto did = kind == "retry"     ? put_back(work, row)
@@ -217,12 +234,14 @@ public:
                                          : make_again(work, row);
     POSTRIDER_FAILPOINT("replayer.made");
     work.exec_params0(move_sql, key, did.after_event, did.after_delivery,
-                      did.made, did.skipped, did.more);
+                      did.made, did.skipped, did.more, did.filtered_event,
+                      did.checked_endpoints, did.rejected_endpoints);
     return step{id_of(row["public_id"]), did.made, !did.more};
   }
 
   session link;
   std::optional<std::int64_t> doing;
+  std::string last_tenant;
 };
 
 replayer::replayer(database where)

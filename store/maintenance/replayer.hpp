@@ -25,7 +25,8 @@ public:
     std::int64_t made = 0;
     bool ended = false; ///< that was its last one
   };
-  /// Does the step that is due the longest; nothing when none is.
+  /// Does the longest due step of the next tenant that has one; nothing when
+  /// none is due.
   std::optional<step> work();
   /// How long until a step is due; nothing while no operation is running.
   std::optional<std::chrono::milliseconds> next();

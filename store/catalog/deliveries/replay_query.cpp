@@ -23,6 +23,9 @@ case when v.expires_at > now() then v.expires_at end as expires_at,
 case when e.deleted_at is null and v.id is not null
      then coalesce(h.intake, 'queued') end as intake)";
 
+// Beyond the deliveries that it takes, a query looks up about so many routes.
+constexpr int spare_routes = 50'000;
+
 // The transaction has its id already: it has locked the operation. So the
 // reader takes these rows for late ones if need be.
 constexpr const char* make_sql = R"(, fresh as (
@@ -159,7 +162,8 @@ with looked as materialized (
 ), place as (
   select '00000000-0000-0000-0000-000000000000'::uuid as after_event,
          case when c.n = {} then c.last else l.last end as after_delivery,
-         c.n = {} or l.n = {} as more
+         c.n = {} or l.n = {} as more, null::uuid as filtered_event,
+         null::int8[] as checked_endpoints, null::int8[] as rejected_endpoints
   from (select count(*) as n, coalesce(max(ordinal), 0) as last
         from chosen) c,
        (select count(*) as n, coalesce(max(delivery), 0) as last
@@ -171,6 +175,7 @@ with looked as materialized (
 
 // In the order of the events, each with all its receivers at once: so many of
 // them that `takes` is reached. Routes are looked up once for each type.
+// `stop` is the first event that lacks some of its routes or filters' results.
 void replay_query::by_event(const replay_order& order, int looks, int takes) {
   const auto& of = order.of;
   std::string looked;
@@ -210,25 +215,32 @@ void replay_query::by_event(const replay_order& order, int looks, int takes) {
       of.event && order.endpoints
           ? fmt::format(
               "select t.tenant, t.names, e.id as endpoint, true as wanted, "
-              "null::jsonpath as predicate from asked t "
+              "null::jsonpath as predicate, null::uuid as unrouted "
+              "from asked t "
               "join postrider.endpoint e "
               "on e.tenant = t.tenant and e.id = any({})",
               endpoints)
           : fmt::format(
               R"(
-select tenant, names, endpoint, {} as wanted, predicate
+select tenant, names, endpoint, {} as wanted, predicate,
+       case when number = (select n from most_routes) then first end as unrouted
 from postrider.find_routes(array(select tenant from asked order by place),
                            array(select names[1] from asked order by place),
                            array(select names[2] from asked order by place),
-                           array(select names[3] from asked order by place)) f,
+                           array(select names[3] from asked order by place),
+                           max_routes => (select n from most_routes)) f,
      -- The first column makes the planner expect 1,000 rows instead of 10, so
      -- that it hashes the joins below even without statistics.
      rows from (generate_subscripts(f.owners, 1), unnest(f.owners),
                 unnest(f.endpoints), unnest(f.predicates))
        as r(number, place, endpoint, predicate)
-     left join asked using (place)
-where endpoint is not null)",
-              order.endpoints ? "endpoint = any(" + endpoints + ")" : "true");
+     left join asked using (place))",
+              order.endpoints ? "endpoint = any(" + endpoints + ")"
+                              : "endpoint is not null");
+  const auto resumed = fmt::format(
+      "{}::uuid as event, {}::int8[] as checked, {}::int8[] as rejected",
+      bind(order.filtered_event.value_or(to_string(uuid{}))),
+      bind(order.checked_endpoints), bind(order.rejected_endpoints));
   parts_ = fmt::format(
       R"(
 with looked as materialized (
@@ -240,27 +252,58 @@ with looked as materialized (
     and (v.deliver_at > now()) is not true {}
   order by v.id limit {}
 ), asked as materialized (
-  select tenant, names, row_number() over () as place
-  from looked where true {} group by tenant, names
+  select tenant, names, first, row_number() over (order by first) as place
+  from (select tenant, names, min(id::text collate "C")::uuid as first
+        from looked where true {} group by tenant, names) as kinds
+), most_routes as materialized (
+  -- Always enough for the first event.
+  select {} + count(*)::int as n from postrider.endpoint
+  where tenant = (select tenant from asked where place = 1)
+    and deleted_at is null
 ), route as materialized ({}
-), reach as (
-  select tenant, names, count(*) filter (where wanted) as n,
+), reach as materialized (
+  select tenant, names, row_number() over () as number,
+         count(*) filter (where wanted) as n,
          count(*) as subscribers,
          array_agg(endpoint) filter (where predicate is not null) as filtered,
          array_agg(predicate) filter (where predicate is not null) as predicates
   from route group by tenant, names having bool_or(wanted)
+), filters as materialized (
+  select number, filtered, predicates from reach where filtered is not null
 ), called as materialized (
   select l.id, l.kind, n, sum(n) over (order by l.id) as upto,
-         subscribers, filtered, predicates
+         subscribers, case when filtered is not null then number end as filters
   from looked l join reach using (tenant, names)
+  where (l.id >= (select unrouted from route where unrouted is not null))
+        is not true
+), budget as materialized (
+  -- The count makes the time start after the routing.
+  select clock_timestamp() + interval '{}' as until, {}
+  from (select count(*) from called) as routed
+), applied as materialized (
+  select c.id, c.kind, c.subscribers, c.filters is null as unfiltered,
+         case when c.filters is not null and clock_timestamp() < b.until
+              then (select postrider.continue_filters(
+                             f.filtered, f.predicates, k.type, k.headers,
+                             k.payload, k.kind, k.original_type,
+                             case c.id when b.event then b.checked end,
+                             case c.id when b.event then b.rejected end,
+                             b.until)
+                    from (select * from filters where number = c.filters
+                          limit 1) f, postrider.event_by_id(c.id) k)
+         end as result
+  from called c, budget b where c.upto - c.n < {}
+), stop as materialized (
+  select id, (result).checked, (result).rejected from applied
+  where not unfiltered and (result).finished is not true
+  union all
+  select unrouted, null, null from route where unrouted is not null
+  union all
+  (select id, null, null from called where upto - n >= {} order by id limit 1)
+  order by id limit 1
 ), matched as materialized (
-  select id, kind, subscribers,
-         case when filtered is null then array[]::int8[]
-              else (select postrider.filtered_out(
-                             filtered, predicates, k.type, k.headers,
-                             k.payload, k.kind, k.original_type)
-                    from postrider.event_by_id(c.id) k) end as skipped
-  from called c where c.upto - c.n < {}
+  select id, kind, subscribers, coalesce((result).rejected, '{{}}') as skipped
+  from applied where (id >= (select id from stop)) is not true
 ), chosen as materialized (
   select row_number() over (order by v.id, r.endpoint) as ordinal,
          v.id as event, r.endpoint, {}
@@ -272,17 +315,17 @@ with looked as materialized (
   where r.wanted and r.endpoint <> all (skipped)
     and (c.kind = 'event' or subscribers - cardinality(skipped) = 1) {}
 ), place as (
-  select case when cut.id is null then coalesce(l.last, '{}') else cut.id
-         end as after_event, 0::int8 as after_delivery,
-         cut.id is not null or l.n = {} as more
+  select coalesce(l.last, '{}') as after_event, 0::int8 as after_delivery,
+         s.id is not null or l.n = {} as more,
+         case when s.checked is not null then s.id end as filtered_event,
+         s.checked as checked_endpoints, s.rejected as rejected_endpoints
   from (select count(*) as n, (array_agg(id order by id desc))[1] as last
-        from looked) l
-  left join (select (array_agg(id order by id desc)
-                     filter (where upto - n < {}))[1] as id
-             from called having max(upto - n) >= {}) cut on true
+        from looked where (id >= (select id from stop)) is not true) l
+  left join stop s on true
 ))",
-      event_owner, bind(order.after_event), looked, looks, wanted, route, takes,
-      made_of, missing, order.after_event, looks, takes, takes);
+      event_owner, bind(order.after_event), looked, looks, wanted,
+      takes + spare_routes, route, order.at_once ? "2 s" : "250 ms", resumed,
+      takes, takes, made_of, missing, order.after_event, looks);
 }
 
 std::string replay_query::bind(std::string value) {

@@ -21,16 +21,23 @@ struct replay_order {
   /// Read in one go rather than in steps, so `looks` need not count the
   /// failures of other tenants or errors.
   bool at_once = false;
+  /// The event whose filters the last step did not finish, and arrays of the
+  /// endpoints whose filters it has applied and of those that did not match.
+  std::optional<std::string> filtered_event;
+  std::string checked_endpoints = "{}";
+  std::string rejected_endpoints = "{}";
 };
 
 /// Finds the next part of what a replay has to make: walks an index from where
-/// it stands, looks at so many rows and takes so many of them.
+/// it stands, looks at so many rows and takes so many of them. It stops earlier
+/// once it has filtered for 250 ms (2 s if `at_once`), even within an event.
 class replay_query {
 public:
   replay_query(const replay_order& order, int looks, int takes);
 
   /// Makes the deliveries and notes them; one row with `taken`, `made`,
-  /// `after_event`, `after_delivery` and `more`.
+  /// `after_event`, `after_delivery`, `more`, and the three fields of
+  /// `replay_order` about an unfinished event, which may be null.
   pqxx::row make(transaction& work) const;
   /// `made` is how many `make` would make.
   pqxx::row count(transaction& work) const;

@@ -9,9 +9,13 @@
 -- publish  As `slice`, and it stops before a filter that needs over 250,000
 --          comparisons. But a command gets `all`, since it is accepted only with
 --          exactly one receiver.
+--
+-- In any mode it stops after `until`, but applies at least one filter. `publish`
+-- does not begin even that one if it expects it to end later.
 create or replace function postrider.apply_filters(
   endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
   payload bytea, kind text, original_type text, mode text,
+  until timestamptz default null,
   out rejected bigint[], out checked int)
 language plpgsql stable as $$
 declare
@@ -34,6 +38,7 @@ begin
   rejected := '{}';
   checked := 0;
   foreach predicate in array predicates loop
+    exit when until is not null and checked > 0 and clock_timestamp() > until;
     if clock_timestamp() > deadline then
       exit when overrun and postrider.older_node('deferred_filters') is null;
       overrun := true;
@@ -51,6 +56,8 @@ begin
       select c into cost from /*citus: postrider.coordinator, */
                               postrider.filter_cost_of(endpoints[checked + 1]) as c;
       comparisons := postrider.filter_comparisons(cost, body, variables);
+      exit when mode = 'publish' and comparisons <= 2000000
+            and clock_timestamp() + comparisons / 4 * interval '1 us' > until;
       if mode = 'publish' and allowed is not null
          and comparisons between 250001 and 2000000 then
         exit when postrider.older_node('deferred_filters') is null;
@@ -77,6 +84,37 @@ create or replace function postrider.filtered_out(
 language sql stable as $$
   select (postrider.apply_filters($1, $2, $3, $4, $5, $6, $7, 'all')).rejected
 $$;
+
+create type postrider.filter_progress as (
+  finished boolean,
+  checked  bigint[],  -- the endpoints whose filters are applied, unless finished
+  rejected bigint[]); -- those among them that do not match
+
+-- `apply_filters` until a time, for a caller that works in steps. `checked` and
+-- `rejected` are from its last step, or null. Endpoints may have come and gone
+-- since.
+create or replace function postrider.continue_filters(
+  endpoints bigint[], predicates jsonpath[], type text, headers jsonb,
+  payload bytea, kind text, original_type text, checked bigint[],
+  rejected bigint[], until timestamptz) returns postrider.filter_progress
+language plpgsql stable as $$
+declare
+  applied record;
+  finished boolean;
+begin
+  if checked is not null then
+    rejected := array(select unnest(rejected) intersect select unnest(endpoints));
+    select coalesce(array_agg(endpoint), '{}'), coalesce(array_agg(predicate), '{}')
+    into endpoints, predicates
+    from unnest(endpoints, predicates) as given(endpoint, predicate)
+    where endpoint not in (select unnest(checked));
+  end if;
+  applied := postrider.apply_filters(endpoints, predicates, type, headers, payload,
+                                     kind, original_type, 'all', until);
+  finished := applied.checked = cardinality(endpoints);
+  return (finished, case when not finished then checked || endpoints[:applied.checked] end,
+          rejected || applied.rejected);
+end $$;
 
 -- How many comparisons a filter with this `filter_cost` makes on an event. It
 -- stops counting beyond two million. Null if it cannot tell.

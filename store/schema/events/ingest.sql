@@ -84,6 +84,7 @@ declare
   applied record;
   first_unchecked bigint; -- an endpoint
   filter_work int := 0;
+  work_left int;
   is_too_costly boolean;
   began timestamptz;
   slow_tenants text[] := '{}'; -- their filters are deferred
@@ -178,11 +179,19 @@ begin
       if first_unchecked is not null
          and (tenants[i] <> all (slow_tenants) or kinds[i] = 'command') then
         began := clock_timestamp();
+        -- A command cannot defer its filters, so it gives up the whole batch.
+        work_left := case kinds[i] when 'command' then max_work - total - filter_work end;
         applied := apply_filters(asked, filters, types[i], headers[i], payloads[i],
-                                 kinds[i], original_types[i], 'publish');
+                                 kinds[i], original_types[i], 'publish',
+                                 began + work_left * interval '16 us');
         skipped := applied.rejected;
         first_unchecked := asked[applied.checked + 1];
         filter_works[i] := date_part('epoch', clock_timestamp() - began) / 16e-6;
+        if first_unchecked is not null and work_left is not null then
+          filter_works[i] := greatest(filter_works[i], work_left + 1);
+          is_too_costly := true;
+          exit;
+        end if;
         filter_work := filter_work + filter_works[i];
         -- After 2 s in all, it is enough that deferring would be quicker.
         if first_unchecked is not null
@@ -334,9 +343,9 @@ begin
   end if;
 
   if deliver_ats is not null and 'scheduled' = any (states) then
-    insert into scheduled_delivery (id, endpoint, event, partition, due_at)
+    insert into scheduled_delivery (id, endpoint, event, partition, due_at, owner)
     select delivery_ids[d], endpoints[route_of[d]], ids[event_of[d]],
-           partitions[route_of[d]], deliver_ats[event_of[d]]
+           partitions[route_of[d]], deliver_ats[event_of[d]], tenants[event_of[d]]
     from unnest(states) with ordinality as given(state, d) where state = 'scheduled';
   end if;
 

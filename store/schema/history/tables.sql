@@ -197,6 +197,11 @@ create table postrider.operation (
   due_at         timestamptz,
   -- Selects by the last attempt: 200 for any 2xx and so on, 0 for no response.
   status_class   smallint,
+  -- The event whose filters the last step did not finish, and its
+  -- `filter_progress`.
+  filtered_event     uuid,
+  checked_endpoints  bigint[],
+  rejected_endpoints bigint[],
   check ((state = 'running') = (ended_at is null))
 ) with (fillfactor = 50);
 alter table postrider.operation add constraint operation_kind_check check (

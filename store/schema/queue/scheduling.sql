@@ -1,6 +1,7 @@
--- Moves up to `chunk` due deliveries to the queue, by due time and then in the
--- order of publishing, and returns how many. One caller works at a time, so that
--- ids follow due times; the others get 0.
+-- Moves up to `chunk` due deliveries to the queue, and returns how many. Each
+-- tenant's go by due time and then in the order of publishing. If more are due,
+-- tenants take turns. One caller works at a time, so that ids follow due times;
+-- the others get 0.
 create or replace function postrider.release_scheduled(chunk int) returns int
 language plpgsql
 set search_path = postrider, pg_temp
@@ -22,6 +23,9 @@ begin
     select id from scheduled_delivery
     where tenant is null and due_at between (select schedule_floor()) and now()
     order by due_at, id limit chunk for update skip locked);
+  if cardinality(due_ids) = chunk then
+    due_ids := schedule_turns(due_ids);
+  end if;
   -- None may pass its tenant's deferred deliveries.
   with waiting as materialized (
     select e.tenant, array_agg(s.id) as ids
@@ -37,6 +41,76 @@ begin
     due_ids := array(select unnest(due_ids) except select unnest(deferred));
   end if;
   return queue_scheduled(due_ids);
+end $$;
+
+-- Takes the ids of the first due deliveries, and returns as many in which tenants
+-- have equal shares. It looks at no more tenants than that number. The session's
+-- next call continues with the following ones.
+--
+-- With `owner = any(…)` instead of `=`, only one index gives the order.
+create or replace function postrider.schedule_turns(first_ids bigint[])
+returns bigint[]
+language plpgsql
+set search_path = postrider, pg_temp
+set plan_cache_mode = force_custom_plan
+set enable_seqscan = off
+set enable_bitmapscan = off
+set enable_hashjoin = off
+set enable_mergejoin = off
+set enable_sort = off
+set jit = off as $$
+declare
+  chunk int := cardinality(first_ids);
+  floor timestamptz := schedule_floor();
+  previous text := coalesce(current_setting('postrider.schedule_turn', true), '');
+  owners text[];
+  before_at timestamptz;
+  before_id bigint;
+  shares bigint[];
+begin
+  -- A later migration builds it.
+  if not exists (select from pg_index
+                 where indexrelid = to_regclass('scheduled_delivery_turns')
+                   and indisvalid) then
+    return first_ids;
+  end if;
+  -- A row without an owner may be anybody's, so no turn passes it.
+  update scheduled_delivery as s
+  set owner = coalesce((select e.tenant from endpoint as e where e.id = s.endpoint), '?')
+  where s.id = any(array(
+    select id from scheduled_delivery
+    where tenant is null and owner = any('{""}') and due_at between floor and now()
+    order by owner, due_at, id limit chunk for update skip locked));
+  select due_at, id into before_at, before_id from scheduled_delivery
+  where tenant is null and owner = any('{""}') and due_at between floor and now()
+  order by owner, due_at, id limit 1;
+
+  with recursive visited(place, owner, due_at) as (
+    select 0, previous collate "C", null::timestamptz
+    union all
+    select v.place + 1, following.*
+    from visited as v, lateral (
+      select s.owner, s.due_at from scheduled_delivery as s
+      where s.tenant is null and s.owner > v.owner and s.due_at >= floor
+      order by s.owner, s.due_at limit 1) as following
+    where v.place < chunk)
+  select array_agg(owner) filter (where due_at <= now()),
+         case max(place) when chunk then max(owner) else '' end
+  into owners, previous from visited;
+  perform set_config('postrider.schedule_turn', previous, false);
+
+  shares := array(
+    select share.id from unnest(owners) as one(owner), lateral (
+      select s.id from scheduled_delivery as s
+      where s.tenant is null and s.owner = any(array[one.owner collate "C"])
+        and s.due_at between floor and coalesce(before_at, now())
+        and (s.due_at, s.id) < (coalesce(before_at, 'infinity'), coalesce(before_id, 0))
+      order by s.owner, s.due_at, s.id limit chunk / cardinality(owners)
+      for update skip locked) as share);
+  return shares || array(
+    select id from unnest(first_ids) with ordinality as given(id, place)
+    where id not in (select unnest(shares))
+    order by place limit chunk - cardinality(shares));
 end $$;
 
 -- Moves these rows of `scheduled_delivery` to the queue, and returns how many.

@@ -121,7 +121,10 @@ create table postrider.scheduled_delivery (
   -- Set only if it is deferred (README: Deferred deliveries).
   tenant    text collate "C",
   -- Its endpoint's filter has not been applied.
-  unchecked boolean
+  unchecked boolean,
+  -- Whose turn releases it if it is not deferred: its tenant. Older releases leave
+  -- it empty.
+  owner     text collate "C" not null default ''
 ) with (autovacuum_vacuum_scale_factor = 0.02,
         autovacuum_vacuum_threshold = 2000);
 create index scheduled_delivery_due
@@ -129,6 +132,8 @@ create index scheduled_delivery_due
 -- The orders in which they are released.
 create index scheduled_delivery_ready
   on postrider.scheduled_delivery (due_at, id) where tenant is null;
+create index scheduled_delivery_turns
+  on postrider.scheduled_delivery (owner, due_at, id) where tenant is null;
 create index scheduled_delivery_deferred
   on postrider.scheduled_delivery (tenant, due_at, id) where tenant is not null;
 -- One endpoint's rows. `id + 0` is there as in `delivery_endpoint`.
