@@ -2,6 +2,7 @@
 
 #include "core/asker.hpp"
 #include "core/health/health_report.hpp"
+#include "core/http/header_size.hpp"
 #include "core/ingest.hpp"
 #include "core/limits/bottleneck.hpp"
 #include "core/model.hpp"
@@ -22,6 +23,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -97,6 +99,9 @@ struct contents {
   std::vector<endpoint_ptr> endpoints;
   store::stream_places places = {};
   std::unordered_map<std::int64_t, std::int64_t> sequence_offsets = {};
+  /// Not loaded, because their tenant has had its share of this query.
+  std::set<uuid> skipped_events = {};
+  std::set<std::int64_t> skipped_endpoints = {};
 };
 
 /// An attempt whose large payload has yet to be read.
@@ -210,7 +215,7 @@ public:
         count_{events_.size()},
         done_{std::move(done)} {
     for (const auto& event : events_)
-      bytes_ += event.payload.size();
+      bytes_ += event.payload.size() + size_of_headers(event.headers);
     alone_ = count_ > 0 && events_[0].rule != batch_rule::independent;
   }
   ~ingest_call() { finish(ingest_status::unavailable, {}); }
@@ -219,7 +224,7 @@ public:
 
   /// How many events the call brought.
   std::size_t count() const noexcept { return count_; }
-  /// The total size of their payloads.
+  /// The total size of their payloads and headers.
   std::size_t bytes() const noexcept { return bytes_; }
   /// Its events depend on each other, so it shares no commit with other calls.
   bool alone() const noexcept { return alone_; }

@@ -291,9 +291,9 @@ std::vector<key> keys_of(config& c) {
        "Prefetch buffer size: deliveries read with no outcome recorded yet.",
        count_field{&c.delivery.window, 1, 1'000'000}, live},
       {"delivery", "window_bytes",
-       "Maximum total payload size in the prefetch buffer. Payloads over 1MiB\n"
-       "have as much again. The same limits apply separately to rendered\n"
-       "templates, formats and batches in flight.",
+       "Maximum total size of payloads and event headers in the prefetch\n"
+       "buffer. Payloads over 1MiB have as much again. The same limits apply\n"
+       "separately to rendered templates, formats and batches in flight.",
        size_field{&c.delivery.window_bytes, 1 << 20, std::size_t{64} << 30},
        live},
       {"delivery", "per_endpoint",
@@ -436,7 +436,8 @@ std::vector<key> keys_of(config& c) {
        "API, across all nodes; further requests get 429. 0B: no limit.",
        size_field{&c.limits.tenant_daily_bytes, 0, std::size_t{1} << 50}, live},
       {"limits", "tenant_endpoints",
-       "Maximum endpoints per tenant. 0: no limit.",
+       "Maximum endpoints per tenant. Their settings may total 10KiB for each\n"
+       "of these, or 100MiB if that is more. 0: no limit on either.",
        count_field{&c.limits.tenant_endpoints, 0, 1'000'000}, live},
       {"limits", "tenant_keys", "Maximum API keys per tenant. 0: no limit.",
        count_field{&c.limits.tenant_keys, 0, 10'000}, live},

@@ -1,6 +1,7 @@
 #include "targets/encoding_cost.hpp"
 
 #include "core/http/gunzip.hpp"
+#include "core/http/header_size.hpp"
 #include "core/template/evaluator.hpp"
 #include "core/template/output_estimate.hpp"
 #include "targets/format.hpp"
@@ -11,13 +12,6 @@
 namespace postrider::targets {
 
 namespace {
-
-std::size_t size_of_headers(const std::vector<header>& headers) {
-  std::size_t size = 0;
-  for (const auto& [name, value] : headers)
-    size += name.size() + value.size();
-  return size;
-}
 
 std::size_t signing_work(const endpoint& to, std::size_t body_size) {
   if (!to.extras)

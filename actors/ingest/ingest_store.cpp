@@ -150,7 +150,7 @@ struct ingest_store_state {
     std::size_t bytes = 0;
     for (std::size_t i = 0; i < events.size(); ++i) {
       const auto& result = got.results[i];
-      bytes += events[i].payload.size();
+      bytes += events[i].payload.size() + size_of_headers(events[i].headers);
       if (bytes <= most_bytes && result.deliveries > 0 && !events[i].deliver_at
           && result.what == ingest_result::status::accepted)
         to.events.push_back(

@@ -20,7 +20,8 @@ public:
 
   endpoint_ptr find(std::int64_t id) const;
   /// Starts anew when it has grown past its bound; what is in use is loaded
-  /// again.
+  /// again. After `bytes_between_trims` were added, it drops the endpoints that
+  /// nothing else holds, except the members of order groups.
   void trim();
   /// The endpoints of an order group; may include some that have left it.
   std::span<const std::int64_t> members(std::int64_t group) const;
@@ -32,10 +33,22 @@ public:
 
 private:
   static constexpr std::size_t most = 20'000;
+  static constexpr std::size_t bytes_between_trims = 32 << 20;
 
-  std::unordered_map<std::int64_t, endpoint_ptr> known_;
+  struct entry {
+    /// Whoever holds a copy hears of changes only while the entry exists.
+    bool is_held() const;
+
+    endpoint_ptr latest;
+    std::vector<std::weak_ptr<const endpoint>> earlier;
+  };
+
+  void put(const endpoint_ptr& one);
+
+  std::unordered_map<std::int64_t, entry> known_;
   std::unordered_map<std::int64_t, std::vector<std::int64_t>> groups_;
   std::int64_t version_ = -1;
+  std::size_t added_bytes_ = 0;
 };
 
 } // namespace postrider::actors

@@ -1,15 +1,13 @@
+#include "actors/reader/content_loader.hpp"
 #include "actors/store_watch.hpp"
 #include "actors/stores.hpp"
 #include "actors/supervision/metered.hpp"
-#include "core/large_payload.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
 #include <algorithm>
-#include <iterator>
-#include <set>
 
 namespace postrider::actors {
 
@@ -17,8 +15,6 @@ namespace {
 
 // The others come with the next question.
 constexpr int most_notices = 1'000;
-// A result set is a second copy of its payloads, so each one is kept small.
-constexpr std::int64_t payload_bytes_per_query = 2 << 20;
 
 struct read_store_state {
   static constexpr const char* name = "read_store";
@@ -31,37 +27,10 @@ struct read_store_state {
     return watch.run<T>(what, std::move(call));
   }
 
-  std::unordered_map<uuid, event_ptr> events(const content_query& asked) {
-    std::unordered_map<uuid, event_ptr> out;
-    std::vector<uuid> large;
-    for (std::size_t next = 0; next < asked.events.size();) {
-      std::vector<uuid> ids;
-      for (std::int64_t bytes = 0;
-           next < asked.events.size() && bytes < payload_bytes_per_query;
-           ++next) {
-        if (const auto size = asked.sizes.at(next); is_large_payload(size)) {
-          large.push_back(asked.events[next]);
-        } else {
-          ids.push_back(asked.events[next]);
-          bytes += size;
-        }
-      }
-      if (out.empty())
-        out = reader->events(ids);
-      else
-        out.merge(reader->events(ids));
-    }
-    for (const auto& id : large)
-      if (auto event = reader->event_without_payload(id))
-        out.emplace(id, std::move(event));
-    return out;
-  }
-
   contents content(const content_query& asked) {
     contents out;
-    out.events = events(asked);
-    if (!asked.endpoints.empty())
-      out.endpoints = with_members(reader->endpoints(asked.endpoints));
+    loader.load_events(*reader, asked, out);
+    loader.load_endpoints(*reader, asked, out);
     if (!asked.ordered.empty())
       out.places = reader->places(asked.ordered);
     if (!asked.retried.empty())
@@ -69,28 +38,10 @@ struct read_store_state {
     return out;
   }
 
-  /// Adds the other members of their order groups, whose settings matter too.
-  endpoint_list with_members(endpoint_list loaded) {
-    std::set<std::int64_t> others;
-    for (const auto& one : loaded)
-      others.insert(one->members.begin(), one->members.end());
-    for (const auto& one : loaded)
-      others.erase(one->id);
-    if (!others.empty())
-      std::ranges::copy(
-          reader->endpoints(id_list{others.begin(), others.end()}),
-          std::back_inserter(loaded));
-    return loaded;
-  }
-
   endpoint_changes changes(std::int64_t version) {
     if (version < 0)
       return {{}, reader->endpoint_version()};
-    endpoint_changes out{reader->endpoints_since(version, most_notices),
-                         version};
-    out.more = std::ssize(out.changed) == most_notices;
-    for (const auto& one : out.changed)
-      out.version = std::max(out.version, one->version);
+    auto out = loader.load_changes(*reader, version, most_notices);
     // Their versions say nothing of what else has changed.
     for (auto& one : reader->unlocked())
       out.changed.push_back(std::move(one));
@@ -122,6 +73,7 @@ struct read_store_state {
   log_sink log;
   counters_ptr counters;
   std::unique_ptr<store::reader> reader;
+  content_loader loader;
 };
 
 read_store_actor::behavior_type

@@ -1,5 +1,6 @@
 #include "actors/reader/reader_state.hpp"
 
+#include "core/http/header_size.hpp"
 #include "core/retry/spread.hpp"
 
 namespace postrider::actors {
@@ -19,6 +20,14 @@ void size_share(read_window& window, const endpoint& to) {
     return window.widen(to.id, to.broker ? 4 * in_flight : 0);
   const auto batch = static_cast<std::size_t>(to.batch->max_events);
   window.widen(to.id, (in_flight + 3) * batch, batch);
+}
+
+/// Smaller headers are bounded by the number of rows.
+bool headers_fit(read_window& window, const delivery& row,
+                 const event_content& event) {
+  constexpr std::size_t uncounted = 1'024;
+  const auto size = size_of_headers(event.headers);
+  return size <= uncounted || window.admit_headers(row, size);
 }
 
 } // namespace
@@ -194,6 +203,12 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
   // What endpoints that were not known yet may keep of theirs.
   std::map<std::int64_t, std::size_t> may;
   stream_screen screen;
+  std::set<std::int64_t> waiting_turn; // endpoints
+  const auto put_off = [&](const delivery& row) {
+    waiting_turn.insert(row.endpoint);
+    window.put_off(row);
+    screen.upto.clear();
+  };
   auto& history = *options.history;
   if (!rows.empty())
     history.note_delivery(std::ranges::max(rows, {}, &delivery::id));
@@ -211,6 +226,12 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
       screen.upto.clear();
       continue;
     }
+    if (waiting_turn.contains(row.endpoint)
+        || got.skipped_endpoints.contains(row.endpoint)
+        || got.skipped_events.contains(row.event)) {
+      put_off(row);
+      continue;
+    }
     const auto event = got.events.find(row.event);
     auto to = cache.find(row.endpoint);
     if (to) {
@@ -225,6 +246,13 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
         continue;
       }
       --left;
+    }
+    if (to && event != got.events.end()
+        && !headers_fit(window, row, *event->second)) {
+      options.counters->throttled.note(to->tenant,
+                                       shared_resource::delivery_memory);
+      put_off(row);
+      continue;
     }
     if (i < screened && to && has_stream_rules(*to)) {
       postponed.add(row, read_at);

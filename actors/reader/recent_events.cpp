@@ -1,14 +1,13 @@
 #include "actors/reader/recent_events.hpp"
 
+#include "core/http/header_size.hpp"
+
 namespace postrider::actors {
 
 namespace {
 
 std::size_t content_size(const event_content& event) {
-  auto size = event.payload->size();
-  for (const auto& [name, value] : event.headers)
-    size += name.size() + value.size();
-  return size;
+  return event.payload->size() + size_of_headers(event.headers);
 }
 
 } // namespace

@@ -184,6 +184,8 @@ void apply(call& request, store::catalog& db, const uuid& id,
     std::optional<store::endpoint_row> row;
     try {
       row = store::change_endpoint(db, id, fields, expected);
+    } catch (const store::quota_reached&) {
+      throw;
     } catch (const store::error& error) {
       if (!error.is_expected_conflict())
         throw;
@@ -300,6 +302,7 @@ std::vector<route> endpoint_routes() {
                  .answer = &endpoint_shown,
                  .versioned = true,
                  .refusals = {{409, "order_group_conflict"},
+                              {409, "tenant_quota"},
                               {409, "upgrade_in_progress"},
                               {503, "overloaded"}}}},
       {"DELETE", "/v1/endpoints/{id}", delete_endpoint, scope::manage,

@@ -354,6 +354,11 @@ void read_window::release(const held& row) {
   of->second.bytes -= bytes;
   of->second.large_bytes -= large ? bytes : 0;
   (large ? large_bytes_ : bytes_).remove(tenant, bytes);
+  if (row.header_bytes > 0) {
+    of->second.bytes -= row.header_bytes;
+    of->second.header_bytes -= row.header_bytes;
+    bytes_.remove(tenant, row.header_bytes);
+  }
   of->second.retries -= row.due != 0;
   if (--of->second.rows > 0)
     return;

@@ -22,7 +22,7 @@ namespace postrider {
 
 struct read_limits {
   std::size_t rows = 4'000;       ///< read and not yet settled, in all
-  std::size_t bytes = 64 << 20;   ///< of their payloads
+  std::size_t bytes = 64 << 20;   ///< of their payloads and headers
   std::size_t per_endpoint = 128; ///< share of one endpoint, at most
   /// Ids that one statement walks past, whatever stands there: some 60 ms, in
   /// which nothing else is read.
@@ -213,6 +213,12 @@ public:
   void leave(std::int64_t id);
   /// A taken row could not be handed on: it will be read again.
   void give_back(const delivery& row);
+  /// As `give_back`, but it is read again in turns with other endpoints' rows.
+  /// Its endpoint's later rows must be put off too.
+  void put_off(const delivery& row);
+  /// Counts the headers of a taken row's event, whose size is only known once
+  /// it is loaded. False if they do not fit: the row must then be put off.
+  bool admit_headers(const delivery& row, std::size_t size);
   /// What has been here since the call before, by partition: whoever was given
   /// it may never have heard of it, or may have settled it unheard.
   std::map<std::uint16_t, std::vector<std::int64_t>> lingering();
@@ -269,6 +275,7 @@ private:
     std::int32_t size = 0;
     bool seen = false;      ///< by `lingering`
     bool lingering = false; ///< was told as such
+    std::size_t header_bytes = 0;
   };
   struct total {
     std::size_t rows = 0;
@@ -276,6 +283,7 @@ private:
     std::size_t left = 0; ///< rows that have left since the first came
     std::size_t retries = 0; ///< of `rows`
     std::size_t large_bytes = 0; ///< of `bytes`
+    std::size_t header_bytes = 0; ///< of `bytes`
   };
   struct wide_share {
     std::size_t rows = 0;

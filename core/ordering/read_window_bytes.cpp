@@ -2,6 +2,7 @@
 #include "core/ordering/read_window.hpp"
 
 #include "core/large_payload.hpp"
+#include "core/ordering/immediate.hpp"
 
 #include <algorithm>
 
@@ -34,6 +35,40 @@ bool read_window::admit_payload(const delivery& row) {
   }
   oversized_[row.endpoint] = size;
   return false;
+}
+
+bool read_window::admit_headers(const delivery& row, std::size_t size) {
+  auto& own = rows_.at(row.id);
+  if (own.header_bytes > 0)
+    return true;
+  auto& of = totals_.at(row.endpoint);
+  // Not `of.bytes`, which includes the payloads of the rows behind this one.
+  if (of.header_bytes > byte_share() && !row.trial && !is_immediate(row))
+    return false;
+  const auto whole = size + static_cast<std::size_t>(own.size);
+  const auto needed = is_large_payload(whole) ? size : whole;
+  if (!payload_fits(row.endpoint, needed)) {
+    oversized_[row.endpoint] = needed;
+    return false;
+  }
+  own.header_bytes = size;
+  of.header_bytes += size;
+  of.bytes += size;
+  bytes_.add(tenant_of(row.endpoint), size);
+  return true;
+}
+
+void read_window::put_off(const delivery& row) {
+  if (row.trial) {
+    trials_.emplace(row.endpoint, probe_read{row.partition, row.attempts == 0});
+  } else if (row.due == 0) {
+    // Not `refresh_skipped`, which would walk all of them for each row.
+    if (!lagging_.contains(row.endpoint))
+      skipped_.insert(std::ranges::lower_bound(skipped_, row.endpoint),
+                      row.endpoint);
+    fall_behind(row);
+  }
+  give_back(row);
 }
 
 bool read_window::awaits_bytes(std::int64_t endpoint) const {

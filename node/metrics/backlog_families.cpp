@@ -11,7 +11,8 @@ void add_backlog(page& to, const sources& from) {
   to.gauge("postrider_window_limit",
            "Capacity of the prefetch buffer, in deliveries.",
            static_cast<double>(from.limits().window));
-  to.gauge("postrider_window_bytes", "Payload bytes in the prefetch buffer.",
+  to.gauge("postrider_window_bytes",
+           "Payload and header bytes in the prefetch buffer.",
            static_cast<double>(state.window_bytes));
   to.gauge("postrider_outcomes_unwritten", "Outcomes waiting to be recorded.",
            static_cast<double>(state.unsettled));

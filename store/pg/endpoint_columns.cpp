@@ -34,11 +34,16 @@ bool is_json_object(std::string_view text) {
 
 } // namespace
 
-std::string endpoint_columns() {
+std::string endpoint_columns(std::string_view left_out) {
   std::string sql;
   const auto add = [&]<class T>(const endpoint_field& field, const T&) {
-    if (scalar_field<T>)
-      sql.append(sql.empty() ? "e." : ", e.").append(field.column) += "::text";
+    if (!scalar_field<T>)
+      return;
+    sql += sql.empty() ? "" : ", ";
+    if (field.column == left_out)
+      sql += "null::text";
+    else
+      sql.append("e.").append(field.column) += "::text";
   };
   for_each_endpoint_field(add, endpoint_values{});
   return sql;

@@ -1,5 +1,7 @@
 #include "store/pg/header_json.hpp"
 
+#include "core/json/json_text.hpp"
+
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -8,17 +10,34 @@ namespace postrider::store {
 
 namespace {
 
-std::optional<header> read_one(const nlohmann::json& entry) {
-  if (!entry.is_object())
+std::optional<std::vector<api::json_value>> entries_of(std::string_view json) {
+  const auto read = api::read_json(json);
+  const auto* array = std::get_if<api::json_value>(&read);
+  if (!array || array->kind != api::json_kind::array)
     return std::nullopt;
-  const auto name = entry.find("name");
-  const auto value = entry.find("value");
-  if (name == entry.end() || !name->is_string() || value == entry.end()
-      || !value->is_string())
+  return api::elements_of(*array);
+}
+
+std::optional<header> read_one(const api::json_value& entry,
+                               std::vector<std::string>* unquoted = nullptr) {
+  if (entry.kind != api::json_kind::object)
     return std::nullopt;
-  header found{name->get<std::string>(), value->get<std::string>()};
+  std::optional<std::string> name;
+  std::optional<std::string> value;
+  bool is_unquoted = false;
+  for (const auto& [key, field] : api::members_of(entry)) {
+    is_unquoted = is_unquoted || key == "unquoted";
+    if (field.kind == api::json_kind::string
+        && (key == "name" || key == "value"))
+      (key == "name" ? name : value) = api::unescape(field);
+  }
+  if (!name || !value)
+    return std::nullopt;
+  header found{*std::move(name), *std::move(value)};
   if (refuse_header(found))
     return std::nullopt;
+  if (unquoted && is_unquoted)
+    unquoted->push_back(found.name);
   return found;
 }
 
@@ -38,10 +57,10 @@ std::string format_headers(std::span<const header> headers,
 
 std::vector<header> parse_headers(std::string_view json) {
   std::vector<header> out;
-  const auto parsed = nlohmann::json::parse(json, nullptr, false);
-  if (!parsed.is_array())
+  const auto entries = entries_of(json);
+  if (!entries)
     return out;
-  for (const auto& entry : parsed)
+  for (const auto& entry : *entries)
     if (auto one = read_one(entry))
       out.push_back(*std::move(one));
   return out;
@@ -49,16 +68,14 @@ std::vector<header> parse_headers(std::string_view json) {
 
 std::optional<std::vector<header>>
 parse_whole_headers(std::string_view json, std::vector<std::string>* unquoted) {
-  const auto parsed = nlohmann::json::parse(json, nullptr, false);
-  if (!parsed.is_array())
+  const auto entries = entries_of(json);
+  if (!entries)
     return std::nullopt;
   std::vector<header> out;
-  for (const auto& entry : parsed) {
-    auto one = read_one(entry);
+  for (const auto& entry : *entries) {
+    auto one = read_one(entry, unquoted);
     if (!one)
       return std::nullopt;
-    if (unquoted && entry.contains("unquoted"))
-      unquoted->push_back(one->name);
     out.push_back(*std::move(one));
   }
   return out;

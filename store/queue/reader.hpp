@@ -94,6 +94,20 @@ struct stream_place {
 };
 using stream_places = std::unordered_map<std::int64_t, stream_place>;
 
+/// An event whose headers may be too large to load many at a time.
+struct bulky_event {
+  uuid id;
+  std::string tenant;
+};
+
+/// What loading an endpoint costs.
+struct settings_size {
+  std::int64_t endpoint = 0;
+  std::string tenant;
+  std::int64_t group = 0; ///< its order group; 0: none
+  std::size_t bytes = 0;
+};
+
 /// Set-based reads of the hot table, on a connection of its own with the plan
 /// pinned to ordered index walks. Only `places` and `end` write or lock. Throws
 /// `error`; not thread-safe. After a throw the next call connects again.
@@ -151,8 +165,10 @@ public:
                      std::int64_t after, int limit, swept_rows& into);
 
   /// Contents by id, in one statement. Unknown ids are absent, and so is what
-  /// can't be sent as it stands.
-  std::unordered_map<uuid, event_ptr> events(std::span<const uuid> ids);
+  /// can't be sent as it stands. With `bulky`, those that may have over 2 KiB
+  /// of headers are added to it instead.
+  std::unordered_map<uuid, event_ptr>
+  events(std::span<const uuid> ids, std::vector<bulky_event>* bulky = nullptr);
   /// Its `payload` is null. Null if `events` would leave it out.
   event_ptr event_without_payload(const uuid& id);
 
@@ -177,6 +193,10 @@ public:
   /// Endpoints whose version is above `version`, lowest first, at most `limit`
   /// of them. Versions commit in order.
   std::vector<endpoint_ptr> endpoints_since(std::int64_t version, int limit);
+  /// The sizes of those, in the same order.
+  std::vector<settings_size> sizes_since(std::int64_t version, int limit);
+  /// In no order. An order group's member has the size of the whole group.
+  std::vector<settings_size> sizes_of(std::span<const std::int64_t> ids);
   /// The highest version given out.
   std::int64_t endpoint_version();
 

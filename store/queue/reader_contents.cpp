@@ -31,6 +31,7 @@ constexpr int group_column = 26;
 constexpr int members_column = 27;
 constexpr int typed_extensions_column = 28;
 constexpr int fields_column = 29;
+constexpr int bulky_tenant_column = 16;
 
 // Nothing for a row that can't be sent as it stands.
 std::shared_ptr<event_content> read_event(const pg::rows& from, int row) {
@@ -150,9 +151,19 @@ std::vector<endpoint_ptr> gather(const pg::rows& from, const secret_box* box) {
   return out;
 }
 
+std::vector<settings_size> read_sizes(const pg::rows& from) {
+  std::vector<settings_size> out;
+  for (int row = 0; row < from.size(); ++row)
+    out.push_back({from.int8(row, 0), std::string{from.bytes(row, 1)},
+                   from.int8(row, 2),
+                   static_cast<std::size_t>(from.int8(row, 3))});
+  return out;
+}
+
 } // namespace
 
-std::unordered_map<uuid, event_ptr> reader::events(std::span<const uuid> ids) {
+std::unordered_map<uuid, event_ptr>
+reader::events(std::span<const uuid> ids, std::vector<bulky_event>* bulky) {
   std::unordered_map<uuid, event_ptr> out;
   if (ids.empty())
     return out;
@@ -162,12 +173,17 @@ std::unordered_map<uuid, event_ptr> reader::events(std::span<const uuid> ids) {
   const auto [lowest, highest] = std::minmax_element(ids.begin(), ids.end());
   pg::params given;
   given.add(wanted).id(*lowest).id(*highest);
+  const auto& query =
+      bulky ? statements::events_unless_bulky : statements::events;
   const auto found = impl_->link.distributed()
-                         ? impl_->workers.run(statements::events, given)
-                         : impl_->link.run(statements::events, given);
+                         ? impl_->workers.run(query, given)
+                         : impl_->link.run(query, given);
   out.reserve(static_cast<std::size_t>(found.size()));
   for (int row = 0; row < found.size(); ++row) {
-    if (auto event = read_event(found, row))
+    if (bulky && !found.null(row, bulky_tenant_column))
+      bulky->push_back({found.id(row, 0),
+                        std::string{found.bytes(row, bulky_tenant_column)}});
+    else if (auto event = read_event(found, row))
       out.emplace(event->id, std::move(event));
   }
   return out;
@@ -221,6 +237,18 @@ std::vector<endpoint_ptr> reader::endpoints_since(std::int64_t version,
                                                   int limit) {
   return impl_->take(impl_->link.run(statements::endpoints_since,
                                      pg::params{}.int8(version).int4(limit)));
+}
+
+std::vector<settings_size> reader::sizes_since(std::int64_t version,
+                                               int limit) {
+  return read_sizes(impl_->link.run(statements::settings_sizes_since,
+                                    pg::params{}.int8(version).int4(limit)));
+}
+
+std::vector<settings_size> reader::sizes_of(std::span<const std::int64_t> ids) {
+  auto wanted = array_of(ids);
+  return read_sizes(
+      impl_->link.run(statements::settings_sizes, pg::params{}.add(wanted)));
 }
 
 std::int64_t reader::endpoint_version() {

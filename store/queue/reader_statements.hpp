@@ -260,25 +260,39 @@ select postrider.end_deliveries($1::int2[], $2::int8[], $3::text[], $4::uuid,
 inline constexpr pg::statement await_commits{
     "await_commits", "select postrider.await_commits()"};
 
-#define POSTRIDER_SELECT_EVENT(payload)                                        \
-  "select id, type, content_type, headers::text, traceparent, " payload        \
+#define POSTRIDER_SELECT_EVENT(headers, payload)                               \
+  "select id, type, content_type, " headers "::text, traceparent, " payload    \
   ", erased_at is not null, key, correlation_id, producer, schema_version, "   \
   "ordering_key, occurred_at, kind = 'command', deliveries, "                  \
   "coalesce(last_delivery, 0)"
+// The bounds are those of the array.
+#define POSTRIDER_FROM_EVENTS                                                  \
+  " /*plain*/ from postrider.event "                                           \
+  "where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid /*end*/ "  \
+  "/*citus: from postrider.events_by_id($1::uuid[], $2::uuid, $3::uuid) */"
+// The size of compressed jsonb is only known after decompressing it.
+#define POSTRIDER_IF_BULKY                                                     \
+  "case when pg_column_size(headers) > 2048 "                                  \
+  "or pg_column_compression(headers) is not null then "
 
-/// The bounds are those of the array.
-inline constexpr pg::statement events{.name = "events",
-                                      .sql =
-                                          POSTRIDER_SELECT_EVENT("payload") R"(
-/*plain*/ from postrider.event
-where id = any($1::uuid[]) and id >= $2::uuid and id <= $3::uuid /*end*/
-/*citus: from postrider.events_by_id($1::uuid[], $2::uuid, $3::uuid) */)",
-                                      .replanned = true};
+inline constexpr pg::statement events{
+    .name = "events",
+    .sql = POSTRIDER_SELECT_EVENT("headers", "payload") POSTRIDER_FROM_EVENTS,
+    .replanned = true};
+
+/// An event with bulky headers has neither them nor its payload, but its tenant
+/// in one more column.
+inline constexpr pg::statement events_unless_bulky{
+    .name = "events_unless_bulky",
+    .sql = POSTRIDER_SELECT_EVENT(POSTRIDER_IF_BULKY "null else headers end",
+                                  POSTRIDER_IF_BULKY "null else payload end") //
+    ", " POSTRIDER_IF_BULKY "tenant end" POSTRIDER_FROM_EVENTS,
+    .replanned = true};
 
 inline constexpr pg::statement event_without_payload{
     .name = "event_without_payload",
-    .sql = POSTRIDER_SELECT_EVENT("''::bytea") " from postrider.event "
-                                               "where id = $1::uuid",
+    .sql = POSTRIDER_SELECT_EVENT("headers", "''::bytea") //
+    " from postrider.event where id = $1::uuid",
     .replanned = true};
 
 /// Endpoints for which something is to be done now, whether or not they have
@@ -303,7 +317,7 @@ union all
  limit $2::int4))"};
 
 inline const std::string endpoint_select = R"(
-select e.id, e.public_id, e.tenant, e.version, e.partition,
+select k.id, e.public_id, e.tenant, e.version, e.partition,
        e.deleted_at is not null, e.headers::text, e.certificate, e.withdrawn,
        s.kind, s.sealed, postrider.ms_until(s.expires_at),
 )" POSTRIDER_HEALTH_COLUMNS R"(, e.health_rules, e.group_id,
@@ -311,26 +325,46 @@ select e.id, e.public_id, e.tenant, e.version, e.partition,
          select m.id from postrider.endpoint m
          where m.group_id = e.group_id and m.deleted_at is null) end,
        e.typed_extensions,
-)" + endpoint_columns();
+)" + endpoint_columns("filter");
 
-/// One row for each secret, newest first, with the time left to it in
-/// milliseconds; or one row without any.
-inline const std::string endpoints_sql = endpoint_select + R"(
-from postrider.endpoint e
-left join postrider.endpoint_secret s on s.endpoint = e.id
+/// For the endpoints `k`: one row for each secret, newest first, with the time
+/// left to it in milliseconds; or one row without any. Only an endpoint's first
+/// row has its settings, which can be large.
+inline const std::string endpoint_joins = R"(
+left join lateral (
+  select *, row_number() over (order by id + 0 desc) as place
+  from postrider.endpoint_secret where endpoint = k.id) s on true
+left join lateral (
+  select * from postrider.endpoint
+  where id = k.id and coalesce(s.place, 1) = 1 offset 0) e on true
 left join postrider.endpoint_health h on h.endpoint = e.id
-where e.id = any($1::int8[])
-order by e.id, s.id desc)";
+)";
+
+inline const std::string endpoints_sql =
+    endpoint_select + " from postrider.endpoint k" + endpoint_joins
+    + "where k.id = any($1::int8[]) order by k.id, s.place";
 inline const pg::statement endpoints{"endpoints", endpoints_sql.c_str()};
 
-inline const std::string endpoints_since_sql = endpoint_select + R"(
-from (select * from postrider.endpoint
-      where version > $1::int8 order by version limit $2::int4) e
-left join postrider.endpoint_secret s on s.endpoint = e.id
-left join postrider.endpoint_health h on h.endpoint = e.id
-order by e.version, s.id desc)";
+inline const std::string endpoints_since_sql =
+    endpoint_select
+    + " from (select id, version from postrider.endpoint "
+      "where version > $1::int8 order by version limit $2::int4) k"
+    + endpoint_joins + "order by k.version, s.place";
 inline const pg::statement endpoints_since{"endpoints_since",
                                            endpoints_since_sql.c_str()};
+
+inline constexpr pg::statement settings_sizes{"settings_sizes", R"(
+select e.id, e.tenant, coalesce(e.group_id, 0),
+       coalesce(case when e.group_id is not null then (
+                  select sum(m.settings_size) from postrider.endpoint m
+                  where m.group_id = e.group_id and m.deleted_at is null) end,
+                e.settings_size, 0)::int8
+from postrider.endpoint e where e.id = any($1::int8[]))"};
+
+inline constexpr pg::statement settings_sizes_since{"settings_sizes_since", R"(
+select id, tenant, coalesce(group_id, 0), coalesce(settings_size, 0)::int8
+from postrider.endpoint
+where version > $1::int8 order by version limit $2::int4)"};
 
 /// Not the sequence: a number can be given out long before its row is seen.
 inline constexpr pg::statement endpoint_version{
@@ -338,6 +372,8 @@ inline constexpr pg::statement endpoint_version{
     "select coalesce(max(version), 0) from postrider.endpoint"};
 
 #undef POSTRIDER_DELIVERY_COLUMNS
+#undef POSTRIDER_FROM_EVENTS
+#undef POSTRIDER_IF_BULKY
 #undef POSTRIDER_NO_DELIVERY
 #undef POSTRIDER_POSITION
 

@@ -20,6 +20,7 @@ postrider_test(actors_test UNITE LABEL unit
     partition/partition_updates_test.cpp
     partition/partition_watch_test.cpp
     supervision/pulse_test.cpp
+    reader/endpoint_cache_test.cpp
     reader/postponed_rows_test.cpp
     reader/reader_endings_test.cpp
     reader/reader_handover_test.cpp
@@ -32,6 +33,6 @@ postrider_test(actors_test UNITE LABEL unit
     <caf/typed_response_promise.hpp>)
 
 postrider_test(engine_test UNITE LABEL pg
-  SOURCES engine_test.cpp
+  SOURCES engine_test.cpp reader/content_loader_test.cpp
   LIBRARIES postrider_actors postrider_test_support postrider_test_postgres
             PkgConfig::PQXX fmt::fmt)

@@ -3,6 +3,7 @@
 #include "store/catalog/endpoints/catalog_endpoints.hpp"
 #include "store/catalog/endpoints/endpoint_access.hpp"
 #include "store/catalog/endpoints/endpoint_ordering.hpp"
+#include "store/catalog/endpoints/settings_quota.hpp"
 #include "store/catalog/endpoints/stored_columns.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "store/catalog/older_node.hpp"
@@ -97,6 +98,7 @@ create_endpoint(catalog& db, transaction& work, const std::string& tenant,
   const auto key = made[0][0].as<std::int64_t>();
   const sealing_place at{work, db.state().keys, key, id};
   write_fields(at, fields);
+  enforce_settings_quota(db, work, key, 0);
   // The highest id is the newest secret.
   for (auto secret = keys.rbegin(); secret != keys.rend(); ++secret)
     add_signing_key(at, *secret);
@@ -122,7 +124,9 @@ change_endpoint(catalog& db, transaction& work, const uuid& id,
                 std::optional<std::int64_t> expected) {
   // Locked, so that of two changes with one If-Match the second fails.
   const auto found = work.exec_params(
-      "select id, version from postrider.endpoint "
+      "select id, version, "
+      "coalesce(settings_size, postrider.settings_size_of(e)) as size "
+      "from postrider.endpoint e "
       "where public_id = $1::uuid and deleted_at is null for update",
       to_string(id));
   if (found.empty())
@@ -140,8 +144,9 @@ change_endpoint(catalog& db, transaction& work, const uuid& id,
     merged.auth = fields.auth.value_or(was->auth);
     require_capable_nodes(work, merged);
   }
-  write_fields({work, db.state().keys, found[0]["id"].as<std::int64_t>(), id},
-               fields);
+  const auto key = found[0]["id"].as<std::int64_t>();
+  write_fields({work, db.state().keys, key, id}, fields);
+  enforce_settings_quota(db, work, key, found[0]["size"].as<int>());
   auto out = find_endpoint(work, id);
   note_endpoint(work, db.state().by, "endpoint.changed", was, out);
   // A password in the place of another shows in no difference.

@@ -25,6 +25,13 @@ constexpr const char* subscribe_all_sql = R"(
 insert into postrider.subscription (tenant, pattern, endpoint)
 select distinct * from unnest($1::text[], $2::text[], $3::int8[]))";
 
+// `endpoint_weigh` first ran before the credentials were stored.
+constexpr const char* weigh_credentials_sql = R"(
+update postrider.endpoint set url = url
+where id in (select endpoint from postrider.endpoint_secret
+             where endpoint = any($1::int8[])
+               and kind not in ('v1', 'text', 'v1a')))";
+
 void insert_endpoint_rows(transaction& work,
                           const std::vector<column_values>& rows) {
   std::set<std::string_view> names;
@@ -104,6 +111,7 @@ create_endpoints(catalog& db, transaction& work,
   }
   insert_endpoint_rows(work, rows);
   secrets.save(work);
+  work.exec_params0(weigh_credentials_sql, number_array(keys));
   subscribe_all(work, wanted, keys);
   for (std::size_t i = 0; i < wanted.size(); ++i) {
     if (const auto& group = wanted[i].fields.order_group) {

@@ -39,3 +39,22 @@ begin
     return next key;
   end loop;
 end $$;
+
+-- About the bytes that an endpoint's settings take in a node's memory. A
+-- template compiles to a structure for each value and each step of a path, and
+-- a credential is also kept in parts, to redact responses. Nodes keep no filter,
+-- and signing keys are few and short.
+create or replace function postrider.settings_size_of(e postrider.endpoint)
+returns int
+language plpgsql stable set search_path = postrider, pg_temp as $$
+begin
+  return octet_length(concat(e.url, e.description, e.headers, e.auth,
+                             e.certificate, e.target, e.template))
+    + 128 * coalesce(length(e.template)
+                     - length(translate(e.template, ',.[{', '')), 0)
+    + (select coalesce(sum(octet_length(s.sealed)
+                           * case s.kind when 'certificate' then 1 else 3 end),
+                       0)
+       from endpoint_secret as s
+       where s.endpoint = e.id and s.kind not in ('v1', 'text', 'v1a'));
+end $$;

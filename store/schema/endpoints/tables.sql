@@ -108,7 +108,10 @@ create table postrider.endpoint (
   draining_xid       xid,
   -- CloudEvents extensions keep their JSON type instead of becoming strings.
   -- `endpoint_stamp` sets it on insert, unless an older node is running.
-  typed_extensions   boolean not null default false
+  typed_extensions   boolean not null default false,
+  -- From `settings_size_of`, through the trigger `endpoint_weigh`. Null if the
+  -- settings have not been written since the column was added.
+  settings_size      int
 );
 alter table postrider.endpoint
   -- The rule of core/names.cpp.

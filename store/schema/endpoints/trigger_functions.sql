@@ -31,6 +31,13 @@ begin
   return new;
 end $$;
 
+create or replace function postrider.endpoint_weigh() returns trigger
+language plpgsql set search_path = postrider, pg_temp as $$
+begin
+  new.settings_size := settings_size_of(new);
+  return new;
+end $$;
+
 create or replace function postrider.endpoint_url_note() returns trigger
 language plpgsql set search_path = postrider, pg_temp as $$
 begin

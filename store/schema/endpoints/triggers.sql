@@ -2,6 +2,14 @@
 create trigger endpoint_stamp before insert or update on postrider.endpoint
   for each row execute function postrider.endpoint_stamp();
 
+-- Sets `settings_size`. Its name sorts after `endpoint_stamp`, which would take
+-- the first size for a change.
+create trigger endpoint_weigh
+  before insert or update of url, description, headers, auth, certificate,
+                             target, template
+  on postrider.endpoint
+  for each row execute function postrider.endpoint_weigh();
+
 -- These write `endpoint_url`.
 create trigger endpoint_url_first after insert on postrider.endpoint
   for each row execute function postrider.endpoint_url_note();

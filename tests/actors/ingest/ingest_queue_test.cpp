@@ -204,5 +204,13 @@ TEST_F(IngestQueue, KeepsOrderAndLosesNothing) {
   }
 }
 
+TEST_F(IngestQueue, CountsHeadersAsBytes) {
+  std::vector<new_event> events(1);
+  events[0].payload = "{}";
+  events[0].headers = {{"name", "value"}};
+  const ingest_call call{std::move(events), [](auto, const auto&) {}};
+  EXPECT_EQ(call.bytes(), 11U);
+}
+
 } // namespace
 } // namespace postrider::actors

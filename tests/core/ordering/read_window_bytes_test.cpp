@@ -90,5 +90,38 @@ TEST_F(ReadWindowBytes, ResumesARefusedRetryWhenAnotherEndpointMakesRoom) {
   EXPECT_EQ(window_.next_due_shares().size(), 1U);
 }
 
+TEST_F(ReadWindowBytes, CountsHeadersInTheTenantsShare) {
+  constexpr std::size_t headers = 256 << 10;
+  const auto admit = [&](std::uint64_t tenant) {
+    offer(tenant, 0);
+    const auto row = testing::row(last_, last_);
+    const bool fits = window_.admit_headers(row, headers);
+    if (!fits)
+      window_.put_off(row);
+    return fits;
+  };
+  for (int i = 0; i < 200; ++i)
+    admit(1);
+  EXPECT_EQ(window_.bytes(), 48U * mib);
+  EXPECT_TRUE(window_.admit_headers(testing::row(1, 1), headers));
+  EXPECT_EQ(window_.bytes(), 48U * mib) << "a row counts once";
+  EXPECT_TRUE(window_.next_shares().empty());
+  window_.leave(1);
+  EXPECT_EQ(window_.bytes(), 48U * mib - headers);
+  EXPECT_FALSE(window_.next_shares().empty());
+  EXPECT_TRUE(admit(2));
+}
+
+TEST_F(ReadWindowBytes, ReadsARowThatWasPutOffInItsEndpointsTurn) {
+  offer(1, 0);
+  window_.put_off(testing::row(1, 1));
+  EXPECT_FALSE(window_.contains(1));
+  EXPECT_FALSE(window_.next_late()) << "that would go before new rows";
+  EXPECT_EQ(window_.skipped(), std::vector<std::int64_t>{1});
+  window_.asking();
+  const std::vector rows{testing::row(1, 1)};
+  EXPECT_EQ(window_.take_shares(window_.next_shares(), rows).size(), 1U);
+}
+
 } // namespace
 } // namespace postrider
