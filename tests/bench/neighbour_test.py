@@ -10,7 +10,7 @@ from harness import BINARY, environment
 from https_test import NGINX
 
 LOADS = ["filters", "fanout", "burst", "oversized", "templates", "search",
-         "incoming"] + (["tls"] if NGINX else [])
+         "incoming", "settings", "headers"] + (["tls"] if NGINX else [])
 
 
 def neighbour(*arguments):
@@ -97,6 +97,13 @@ class EachLoadTest(unittest.TestCase):
         facts = self.facts("incoming")
         self.assertGreater(facts["noisy_accepted"], 0)
         self.assertGreater(facts["noisy_deliveries"], 0)
+
+    def test_the_largest_headers_are_accepted_and_sent(self):
+        for load in ("settings", "headers"):
+            with self.subTest(load):
+                facts = self.facts(load)
+                self.assertGreater(facts["noisy_accepted"], 0)
+                self.assertGreater(facts["noisy_deliveries"], 0)
 
 
 class NeighbourTest(unittest.TestCase):

@@ -1,6 +1,7 @@
 #include "bench/load/scenarios/noisy/noisy_loads.hpp"
 
 #include "bench/load/producer/payload.hpp"
+#include "core/http/header.hpp"
 
 #include <fmt/format.h>
 
@@ -16,6 +17,7 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t largest_payload = 256 << 10;
 constexpr std::size_t largest_request = 16 * largest_payload;
+constexpr std::size_t settings_quota = 100 << 20;
 constexpr const char* single_path = "/v1/events";
 constexpr const char* batch_path = "/v1/events/batch";
 
@@ -52,6 +54,15 @@ std::string costly_filter(std::size_t variant) {
   return fmt::format(
       R"({{"filter":{{"payload":{{"items":{{"name":[{}]}}}}}}}})",
       fmt::join(patterns, ","));
+}
+
+/// As many as an event or an endpoint may have, each of the largest size.
+std::string largest_headers() {
+  std::vector<std::string> fields(most_headers);
+  for (std::size_t i = 0; i < fields.size(); ++i)
+    fields[i] =
+        fmt::format(R"("x-{}":"{}")", i, std::string(max_header_value, 'y'));
+  return fmt::format(R"("headers":{{{}}})", fmt::join(fields, ","));
 }
 
 /// Every second, enough to keep all of a tenant's attempts busy.
@@ -123,12 +134,48 @@ noisy_load incoming_load(const noisy_sizes&) {
           .requests = {{"/in/noisy", payload_maker{1 << 20}.make({}), 64}}};
 }
 
+noisy_load settings_load(const noisy_sizes& sizes) {
+  // The stored form of each header is this much longer than its value.
+  constexpr std::size_t overhead = 40;
+  constexpr auto fitting =
+      settings_quota / (most_headers * (max_header_value + overhead));
+  return {.endpoints = std::min(sizes.endpoints, fitting),
+          .fields = {fmt::format("{{{}}}", largest_headers())},
+          .receiver = noisy_receiver::hanging,
+          .requests = {{single_path, event_with("{}"), 1, 1s}},
+          .skips_warm_up = true};
+}
+
+/// Each event goes to one endpoint, so that deliveries share no headers.
+noisy_load headers_load(const noisy_sizes& sizes) {
+  // Enough to fill a tenant's part of the prefetch buffer.
+  noisy_load load{.endpoints = std::min<std::size_t>(sizes.endpoints, 400),
+                  .fields = {},
+                  .receiver = noisy_receiver::hanging};
+  const auto headers = largest_headers();
+  const auto batch_size =
+      std::min(sizes.batch, largest_request / (headers.size() + 64));
+  std::vector<std::string> events;
+  for (std::size_t i = 0; i < load.endpoints; ++i) {
+    load.fields.push_back(fmt::format(R"({{"types":["noise{}"]}})", i));
+    events.push_back(
+        fmt::format(R"({{"type":"noise{}","payload":{{}},{}}})", i, headers));
+    if (events.size() < batch_size && i + 1 < load.endpoints)
+      continue;
+    load.requests.push_back(
+        {batch_path, fmt::format("[{}]", fmt::join(events, ","))});
+    events.clear();
+  }
+  return load;
+}
+
 constexpr std::pair<const char*, noisy_load (*)(const noisy_sizes&)>
     noisy_loads[] = {
         {"filters", filters_load},     {"fanout", fanout_load},
         {"burst", burst_load},         {"tls", tls_load},
         {"oversized", oversized_load}, {"templates", templates_load},
-        {"search", search_load},       {"incoming", incoming_load}};
+        {"search", search_load},       {"incoming", incoming_load},
+        {"settings", settings_load},   {"headers", headers_load}};
 
 } // namespace
 

@@ -36,6 +36,8 @@ struct noisy_load {
   noisy_caller sender = noisy_caller::key;
   std::vector<repeated_request> requests = {};
   bool quiet_reads = false; ///< a quiet tenant's portal is measured too
+  /// Its first requests cost the most, so they wait for the measurement.
+  bool skips_warm_up = false;
 };
 
 /// The defaults are the default limits.

@@ -76,7 +76,8 @@ noisy_tenant create_noisy_tenant(bench_stage& stage, const std::string& id,
   for (const auto& fields : load.fields) {
     auto endpoint = nlohmann::json::parse(fields);
     endpoint["url"] = url;
-    endpoint["types"] = {"*"};
+    if (!endpoint.contains("types"))
+      endpoint["types"] = {"*"};
     if (load.receiver == noisy_receiver::closing_tls)
       made.key_bits = create_with_largest_key(creator, endpoint);
     else

@@ -192,10 +192,13 @@ void measure_noisy_load(const bench_stage& model, const std::string& name,
   stage.stop_node();
   stage.start_at_work(load.nodes);
   request_loops noise;
-  for (const auto& request : load.requests)
+  for (auto request : load.requests) {
+    if (load.skips_warm_up)
+      request.delay = quiet_traffic(stage, options, 0).warm_up + 200ms;
     for (const auto* node : stage.nodes())
       for (const auto& tenant : tenants)
         noise.start(node->api_url(), tenant.tokens.at(load.sender), request);
+  }
   const auto within_budget = [&] {
     const auto sent = noise.counts();
     if (sent.accepted_bytes + sent.accepted * load.endpoints * delivery_bytes

@@ -33,6 +33,7 @@ void request_loops::start(const std::string& api_url, const std::string& token,
 
 void request_loops::repeat(api_client& api, const repeated_request& request) {
   std::unique_lock lock{mutex_};
+  stopping_.wait_for(lock, request.delay, [this] { return stopped_; });
   while (!stopped_) {
     ++counts_.in_flight;
     lock.unlock();

@@ -21,6 +21,7 @@ struct repeated_request {
   std::string body = {}; ///< empty: a GET
   std::size_t senders = 1;
   std::chrono::milliseconds pause{0}; ///< after each response
+  std::chrono::milliseconds delay{0}; ///< before the first request
 };
 
 struct loop_counts {
