@@ -54,7 +54,9 @@ struct prepared {
   ::sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
   ::signal(SIGPIPE, SIG_DFL);
-  ::setpgid(0, 0);
+  // Linux can share the CPU by session. A service has its own, and so has each
+  // PostgreSQL backend; in one session, a benchmark's nodes would be starved.
+  ::setsid();
   if (what.input >= 0)
     ::dup2(what.input, STDIN_FILENO);
   if (what.output >= 0)
