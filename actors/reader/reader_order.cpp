@@ -241,8 +241,7 @@ void reader_state::distribute(const delivery_list& rows, std::size_t screened,
           window.assign(row.endpoint, std::hash<std::string>{}(to->tenant));
       auto& left = may.try_emplace(row.endpoint, keep).first->second;
       if (left == 0) {
-        window.give_back(row);
-        screen.upto.clear();
+        put_off(row);
         continue;
       }
       --left;

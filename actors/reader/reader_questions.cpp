@@ -85,7 +85,10 @@ void reader_state::ask_start() {
 }
 
 bool reader_state::wait_for_own() {
-  if (!may_wait || options.counters->ingests == 0)
+  // With many lagging endpoints, the wait would last for several of their
+  // reads.
+  if (!may_wait || options.counters->ingests == 0
+      || window.skipped().size() > many_lagging)
     return false;
   window.leave_for_now();
   waiting = true;
@@ -135,7 +138,8 @@ bool reader_state::ask_rows() {
   if (!range)
     return false;
   POSTRIDER_FAILPOINT("reader.asks");
-  range->limit = std::min(range->limit, options.most * (distributed ? 8 : 1));
+  const int factor = distributed || window.is_flooded() ? 8 : 1;
+  range->limit = std::min(range->limit, options.most * factor);
   ask(atom::read_v, read_query{partitions, *range, window.skipped()})
       .then(
           [this, range = *range, asked = now()](const store::new_rows& got) {

@@ -10,6 +10,7 @@ namespace postrider {
 namespace {
 
 constexpr int most_looks = 3;
+constexpr std::int64_t flood_step = 1 << 14;
 // So many unread ids are most likely the gap of a raised sequence.
 constexpr std::int64_t longest_walk = 1 << 20;
 
@@ -58,6 +59,9 @@ void read_window::drop(std::uint16_t partition) {
   const auto of_it = [&](const auto& item) {
     return item.second.partition == partition;
   };
+  for (const auto& item : lagging_)
+    if (of_it(item))
+      share_turns_.remove(item.first);
   std::erase_if(lagging_, of_it);
   std::erase_if(trials_, of_it);
   reopened_ = static_cast<std::size_t>(std::ranges::count_if(
@@ -145,6 +149,8 @@ std::vector<delivery> read_window::take(const read_range& asked,
     step_ = std::max<std::int64_t>(step_ / 2, 64);
   else if (is_little(rows.size(), asked))
     step_ = std::min(step_ * 2, limits_.walk);
+  if (is_flooded())
+    step_ = std::max(step_, flood_step);
   refresh_skipped();
   return out;
 }
@@ -184,10 +190,12 @@ std::vector<delivery> read_window::take_handed(handover& from) {
   return out;
 }
 
-/// One that has more of its own here waits for itself.
+/// One that has more of its own here waits for itself. A few can come together
+/// because the reader was slow.
 void read_window::note_arrival(std::span<const delivery> rows) {
+  constexpr std::size_t few = 4;
   if (std::ranges::any_of(rows, [&](const delivery& row) {
-        return held_by(row.endpoint).rows == 1;
+        return held_by(row.endpoint).rows <= few;
       }))
     quiet_ = 0;
 }
@@ -216,6 +224,7 @@ std::vector<delivery> read_window::take_late(const read_range& asked,
     }
     late_found_ += out.size() - before;
   }
+  note_arrival(out);
   const bool whole = rows.size() < static_cast<std::size_t>(asked.limit);
   if (!whole)
     late_.put_back(rows.back().id);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/model.hpp"
+#include "core/ordering/endpoint_turns.hpp"
 #include "core/ordering/flood_watch.hpp"
 #include "core/ordering/handover.hpp"
 #include "core/ordering/late_watch.hpp"
@@ -233,6 +234,11 @@ public:
   int room_and_known() const {
     return room() == 0 ? 0 : room() + static_cast<int>(rows_.size());
   }
+  /// Whether the cursor is passing one tenant's flood. Most of the rows that
+  /// it meets are then not taken, so a read should ask for more.
+  bool is_flooded() const noexcept {
+    return has_several_groups_ && flood_.is_flooded();
+  }
   std::int64_t cursor() const noexcept { return cursor_; }
   std::int64_t allocated() const noexcept { return allocated_; }
   std::size_t size() const noexcept { return rows_.size(); }
@@ -325,7 +331,7 @@ private:
     std::int64_t since = 0;
   };
 
-  std::vector<const std::pair<const std::int64_t, lag>*> next_lagging() const;
+  std::vector<std::int64_t> next_lagging() const;
   void note_given(std::span<const read_share> asked);
   bool is_known(std::int64_t id) const;
   bool has_room(const delivery& row);
@@ -398,10 +404,10 @@ private:
   std::unordered_map<std::uint64_t, std::size_t> group_rows_;
   /// The size of the payload that did not fit, per endpoint, until it does.
   std::unordered_map<std::int64_t, std::size_t> oversized_;
-  std::int64_t share_turn_ = 0; ///< the endpoint that was read by itself last
+  endpoint_turns share_turns_;     ///< of `lagging_`
   std::uint64_t fewest_given_ = 0; ///< of those that were asked for last
   std::vector<std::int64_t> skipped_;
-  std::int64_t due_turn_ = 0; ///< as `share_turn_`, for due retries
+  endpoint_turns due_turns_; ///< of `due_lagging_`
   std::int64_t due_after_ = 0;
   /// What was freed since the last question has to be read again from there,
   /// whatever the answer says.

@@ -36,6 +36,7 @@ void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
   if (const auto had = lagging_.find(endpoint); had != lagging_.end()) {
     reopened_ -= had->second.held;
     lagging_.erase(had);
+    share_turns_.remove(endpoint);
   }
   if (how != read_gate::hold || reread) {
     // What has left the window may stand anywhere: from the beginning.
@@ -49,6 +50,7 @@ void read_window::set_gate(std::uint16_t partition, std::int64_t endpoint,
         if (row.endpoint == endpoint)
           of.before.insert(id);
     lagging_.emplace(endpoint, std::move(of));
+    share_turns_.add(endpoint, tenant_of(endpoint).value_or(0));
   }
   refresh_skipped();
 }
@@ -63,6 +65,7 @@ std::vector<read_window::done_gate> read_window::gates_done() {
     if (of.held && of.before.empty() && of.releasing.empty() && of.last
         && of.after >= std::max(cursor_, *of.last) && !late_.pending()) {
       out.push_back({of.partition, place->first});
+      share_turns_.remove(place->first);
       place = lagging_.erase(place);
       --reopened_;
     } else {
@@ -128,6 +131,9 @@ std::size_t read_window::assign(std::int64_t endpoint, std::uint64_t group) {
       || (!groups_.empty() && groups_.begin()->second != group);
   if (!groups_.try_emplace(endpoint, group).second)
     return std::numeric_limits<std::size_t>::max();
+  for (auto* turns : {&share_turns_, &due_turns_})
+    if (turns->contains(endpoint))
+      turns->add(endpoint, group);
   const auto has = held_by(endpoint);
   const auto size = has.rows == 0 ? 0 : has.bytes / has.rows;
   const bool fits =

@@ -60,12 +60,14 @@ std::vector<delivery> read_window::take_due(std::span<const delivery> rows,
     const bool parked = is_parked(row.endpoint);
     if (parked || !(has_room(row) || admit_beyond_share(row))) {
       const auto from = std::min(row.due - 1, now - due_overlap);
-      if (parked || fills_share(row.endpoint))
+      if (parked || fills_share(row.endpoint)) {
         due_lagging_.try_emplace(
             row.endpoint,
             lag{.partition = row.partition, .after = from, .since = from});
-      else
+        due_turns_.add(row.endpoint, tenant_of(row.endpoint).value_or(0));
+      } else {
         next = std::min(next, row.due - 1);
+      }
       continue;
     }
     hold(row);
@@ -80,16 +82,18 @@ std::vector<read_share> read_window::next_due_shares() const {
   std::vector<read_share> out;
   const int batch = share_batch();
   int coming = 0;
-  auto place = due_lagging_.upper_bound(due_turn_);
-  for (auto left = due_lagging_.size(); left > 0 && coming < batch;
-       --left, ++place) {
-    if (place == due_lagging_.end())
-      place = due_lagging_.begin();
-    const auto& [endpoint, of] = *place;
+  const auto ready = due_turns_.next([this](std::int64_t endpoint) {
+    const bool waits = is_parked(endpoint) || refill_limit(endpoint, true) <= 0;
+    return waits ? std::nullopt : std::optional<std::uint64_t>{0};
+  });
+  for (const auto endpoint : ready) {
+    if (coming >= batch)
+      break;
+    const auto& of = due_lagging_.at(endpoint);
     const int want =
         wanted(endpoint, static_cast<std::size_t>(coming),
                std::min(batch - coming, refill_limit(endpoint, true)));
-    if (want == 0 || is_parked(endpoint))
+    if (want == 0)
       continue;
     coming += want;
     // Rows that are already in the window may be returned again.
@@ -106,8 +110,10 @@ read_window::take_due_shares(std::span<const read_share> asked,
   for (const auto& row : rows)
     found[row.endpoint].push_back(&row);
   std::vector<delivery> out;
+  std::vector<std::int64_t> served(asked.size());
+  std::ranges::transform(asked, served.begin(), &read_share::endpoint);
+  due_turns_.served(served);
   for (const auto& one : asked) {
-    due_turn_ = one.endpoint;
     const auto place = due_lagging_.find(one.endpoint);
     if (place == due_lagging_.end() || is_parked(one.endpoint))
       continue;
@@ -136,6 +142,7 @@ read_window::take_due_shares(std::span<const read_share> asked,
 }
 
 void read_window::end_due_lag(std::int64_t endpoint) {
+  due_turns_.remove(endpoint);
   if (const auto own = due_lagging_.extract(endpoint))
     due_again_ = std::min({due_again_, own.mapped().after, own.mapped().since});
 }

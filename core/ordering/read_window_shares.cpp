@@ -19,8 +19,6 @@ constexpr std::size_t most_share_rows = 500; // or an eighth of the window
 constexpr int few_share_rows = 100;
 // So many questions without anything new: it is a backlog alone.
 constexpr int quiet_questions = 32;
-// So many of those that lag are put in order for one question.
-constexpr std::size_t most_compared = 1024;
 // What an endpoint may have before any of it has left.
 constexpr std::size_t first_share = 8;
 
@@ -28,28 +26,16 @@ constexpr std::size_t first_share = 8;
 
 /// Those that may be read by themselves now, whoever had least so far first:
 /// how much one gets at a time depends on the room there is just then, and
-/// would add up to nothing alike. By turns where they are very many.
-std::vector<const std::pair<const std::int64_t, read_window::lag>*>
-read_window::next_lagging() const {
-  std::vector<const std::pair<const std::int64_t, lag>*> out;
-  auto place = lagging_.upper_bound(share_turn_);
-  for (std::size_t tried = 0;
-       tried < lagging_.size() && out.size() < most_compared;
-       ++tried, ++place) {
-    if (place == lagging_.end())
-      place = lagging_.begin();
-    const auto& [endpoint, of] = *place;
+/// would add up to nothing alike.
+std::vector<std::int64_t> read_window::next_lagging() const {
+  return share_turns_.next([this](std::int64_t endpoint) {
+    const auto& of = lagging_.at(endpoint);
     // In one answer its rows would stand among those that are to be its trial.
-    if (of.parked || (of.held && of.after >= cursor_)
-        || trials_.contains(endpoint))
-      continue;
-    if (refill_limit(endpoint, false) > 0)
-      out.push_back(&*place);
-  }
-  std::stable_sort(out.begin(), out.end(), [](const auto* a, const auto* b) {
-    return a->second.given < b->second.given;
+    const bool waits = of.parked || (of.held && of.after >= cursor_)
+                       || trials_.contains(endpoint)
+                       || refill_limit(endpoint, false) <= 0;
+    return waits ? std::nullopt : std::optional{of.given};
   });
-  return out;
 }
 
 int read_window::share_batch() const {
@@ -86,10 +72,10 @@ std::vector<read_share> read_window::next_shares() const {
       --left;
     }
   std::size_t coming = 0;
-  for (const auto* next : next_lagging()) {
+  for (const auto endpoint : next_lagging()) {
     if (left == 0 || out.size() == most_shares)
       break;
-    const auto& [endpoint, of] = *next;
+    const auto& of = lagging_.at(endpoint);
     const auto want =
         wanted(endpoint, coming, std::min(left, refill_limit(endpoint, false)));
     if (want == 0)
@@ -191,10 +177,12 @@ read_window::take_shares(std::span<const read_share> asked,
       continue;
     // Caught up with the cursor. A reopened one goes on by itself until
     // nothing can be held for it any more.
-    if (one.held)
+    if (one.held) {
       place->second.after = std::max(place->second.after, cursor_);
-    else
+    } else {
+      share_turns_.remove(one.endpoint);
       lagging_.erase(place);
+    }
   }
   refresh_skipped();
   return out;
@@ -204,20 +192,17 @@ read_window::take_shares(std::span<const read_share> asked,
 void read_window::note_given(std::span<const read_share> asked) {
   constexpr auto none = std::numeric_limits<std::uint64_t>::max();
   auto fewest = none;
-  const auto in_turn = [turn = share_turn_](std::int64_t endpoint) {
-    return std::pair{endpoint <= turn, endpoint};
-  };
-  auto last = in_turn(share_turn_ + 1);
+  std::vector<std::int64_t> served;
   for (const auto& one : asked) {
     const auto place = lagging_.find(one.endpoint);
     if (one.trial || place == lagging_.end())
       continue;
     fewest = std::min(fewest, place->second.given);
-    last = std::max(last, in_turn(one.endpoint));
+    served.push_back(one.endpoint);
   }
   if (fewest == none)
     return;
-  share_turn_ = last.second;
+  share_turns_.served(served);
   fewest_given_ = std::max(fewest_given_, fewest);
   for (const auto& one : asked)
     if (const auto place = lagging_.find(one.endpoint);
@@ -230,13 +215,11 @@ bool read_window::has_room(const delivery& row) {
 }
 
 /// Its endpoint is then read by itself, which is slower, so not where there is
-/// only one tenant. Until an endpoint is loaded, the event stands for its
-/// tenant.
+/// only one tenant.
 bool read_window::is_flooding(const delivery& row) {
-  if (!has_several_groups_)
-    return false;
   const auto tenant = tenant_of(row.endpoint);
-  return flood_.is_flooding(tenant ? *tenant : std::hash<uuid>{}(row.event));
+  return (has_several_groups_ || !tenant)
+         && flood_.is_flooding(row.event, tenant);
 }
 
 std::size_t read_window::whole_share(std::int64_t endpoint) const {
@@ -325,10 +308,12 @@ void read_window::fall_behind(const delivery& row) {
       lagging_.try_emplace(row.endpoint, lag{row.partition, row.id - 1});
   if (fresh && row.id > highest_)
     place->second.reached = row.id - 1;
-  if (fresh)
+  if (fresh) {
     place->second.given = fewest_given_;
-  else
+    share_turns_.add(row.endpoint, tenant_of(row.endpoint).value_or(0));
+  } else {
     place->second.after = std::min(place->second.after, row.id - 1);
+  }
 }
 
 /// An endpoint that is read by itself is read again from there; what is in the

@@ -63,8 +63,24 @@ std::size_t taken_of_a_flood(bool has_other_tenant, bool endpoints_are_known) {
 
 TEST(ReadWindowShare, PassesATenantThatFloodsWithManyEndpoints) {
   EXPECT_EQ(taken_of_a_flood(true, true), 1'000U);
-  EXPECT_EQ(taken_of_a_flood(true, false), 1'002U);
+  EXPECT_EQ(taken_of_a_flood(true, false), 1'000U);
+  EXPECT_EQ(taken_of_a_flood(false, false), 1'000U) << "it is not known yet";
   EXPECT_EQ(taken_of_a_flood(false, true), 5'000U);
+}
+
+TEST(ReadWindowShare, ReadsALaggingEndpointBesideAnotherTenantsThousands) {
+  auto window = started({.rows = 16'000}, 5'020);
+  window.assign(9'000, 2);
+  for (std::int64_t id = 1; id <= 5'000; ++id)
+    window.assign(id, 1);
+  auto rows = backlog(1, 5'000, 1, 1);
+  std::ranges::copy(backlog(9'000, 9'000, 20, 5'001), std::back_inserter(rows));
+  window.take({.after = 0, .upto = 5'020, .limit = 16'000}, rows);
+  ASSERT_EQ(window.skipped().size(), 4'001U);
+  for (std::int64_t id = 5'001; id <= 5'008; ++id)
+    window.leave(id);
+  const auto shares = window.next_shares();
+  EXPECT_EQ(std::ranges::count(shares, 9'000, &read_share::endpoint), 1);
 }
 
 // G9: who gets nothing done holds little of the window.
