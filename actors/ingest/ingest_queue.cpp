@@ -32,6 +32,13 @@ std::int64_t weight_of(const ingest_call& call) {
          + static_cast<std::int64_t>(3 * call.count() + call.bytes() / 1024);
 }
 
+/// A command cannot defer its filters. Its first try is bounded, so that its
+/// lane is known to be expensive before it holds a connection for long.
+bool may_be_slow_command(const ingest_call& call) {
+  return call.count() == 1 && call.events().front().kind == event_kind::command
+         && weight_of(call) <= long_weight && !is_large_call(call);
+}
+
 /// Four times the time that such work takes. So a lane with a backlog keeps a
 /// part of a connection however many others wait.
 time_point::duration pause_after(std::int64_t weight) {
@@ -188,7 +195,8 @@ ingest_batch ingest_queue::take(connection by, std::size_t most,
   // Twice the budget, so that a slightly low estimate wastes nothing. A single
   // request has to be committed whole, but a source can offer fewer rows.
   auto& head = *out.front();
-  if (is_shared || (head.alone() && head.count() > 1))
+  if (is_shared || (head.alone() && head.count() > 1)
+      || (out.size() == 1 && may_be_slow_command(head)))
     head.max_work = 2 * std::max(work, shared_work);
   else
     head.max_work = out.size() > 1 ? 2 * std::max(work, long_commit) : 0;

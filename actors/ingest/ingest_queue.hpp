@@ -20,9 +20,9 @@ namespace postrider::actors {
 /// Not thread-safe.
 class ingest_queue {
 public:
-  /// Payload bytes that are not yet committed. One lane may have half.
+  /// Bytes of payloads and headers before their commit. One lane may have half.
   static constexpr std::size_t max_bytes = 256 << 20;
-  /// Payload bytes per commit. Encoding and sending a batch copies it several
+  /// Those bytes per commit. Encoding and sending a batch copies it several
   /// times, and libpq never shrinks its buffer.
   static constexpr std::size_t max_batch_bytes = 2 << 20;
   /// The work of a commit that has only one lane's calls. Larger ones share

@@ -220,7 +220,9 @@ ingester_actor spawn_ingester(caf::actor_system& system,
                               std::vector<ingest_store_actor> stores) {
   const auto inbox = options.inbox;
   auto counters = options.counters;
-  auto out = system.spawn(ingester, std::move(options), std::move(stores));
+  // Its own thread, so that publishes do not wait behind busy partitions.
+  auto out = system.spawn<caf::detached>(ingester, std::move(options),
+                                         std::move(stores));
   inbox->open(out, std::move(counters));
   return out;
 }

@@ -125,6 +125,19 @@ TEST_F(IngestQueue, SeparatesCallsThatTurnedOutTooCostly) {
   EXPECT_EQ(alone[0]->max_work, 0);
 }
 
+TEST_F(IngestQueue, BoundsTheFirstTryOfALoneCommand) {
+  std::vector<new_event> events(1);
+  events[0].tenant = "noisy";
+  events[0].kind = event_kind::command;
+  queue_.put(std::make_shared<ingest_call>(events, [](auto, const auto&) {}),
+             limit_);
+  const auto first = take();
+  EXPECT_EQ(first.at(0)->max_work, 4000);
+  costs_.raise("noisy", 4001);
+  queue_.put_back(first, std::chrono::steady_clock::now());
+  EXPECT_EQ(take().at(0)->max_work, 0);
+}
+
 TEST_F(IngestQueue, ChargesAMixedBatchToItsMostExpensiveTenant) {
   costs_.raise("noisy", 10);
   queue_.put(call_of({"a", "a", "noisy", "b"}), limit_);
