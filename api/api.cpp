@@ -17,6 +17,7 @@
 #include "api/svix/open_routes.hpp"
 #include "api/ui/pages.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/limits/change_budget.hpp"
 #include "net/server/body_budget.hpp"
 #include "sources/webhook/rejection_log.hpp"
 
@@ -127,6 +128,7 @@ live_api::live_api(api_options options, ports engine)
   base.handlers = std::make_shared<handler_pool>(engine.handler_threads,
                                                  engine.note_throttled);
   base.tokens = std::make_shared<token_owners>();
+  base.changes = std::make_shared<change_budget>();
   base.responses = std::make_shared<net::server::body_budget>();
   base.responses->set_limit(response_buffer_limit);
   base.engine = std::move(engine);

@@ -9,6 +9,7 @@
 #include "api/svix/app_directory.hpp"
 #include "api/svix/routes.hpp"
 #include "api/svix/unsupported.hpp"
+#include "core/limits/change_budget.hpp"
 
 #include <algorithm>
 #include <array>
@@ -136,6 +137,26 @@ std::optional<problem> refuse_caller(const access& who, const route& wanted) {
                      + std::string{to_string(wanted.needs)}};
 }
 
+/// Deleting and revoking stay possible. They only undo what was counted.
+std::optional<problem> refuse_change(const call& request) {
+  const auto& tenant = request.who.tenant;
+  const auto& wanted = *request.chosen;
+  if (!tenant || wanted.needs < scope::manage || wanted.method == "GET"
+      || wanted.method == "DELETE")
+    return std::nullopt;
+  const auto wait = request.on->changes->take(
+      *tenant, request.request.body.size(), request.since);
+  if (wait.count() == 0)
+    return std::nullopt;
+  note_throttled(request, *tenant, shared_resource::api_changes);
+  return problem{429,
+                 "rate_limited",
+                 "the tenant has made too many or too large changes; it may "
+                 "now make 10 a second, of 1 KiB each",
+                 {},
+                 {{"Retry-After", std::to_string(wait.count())}}};
+}
+
 } // namespace
 
 std::string name_of(const route& entry) {
@@ -196,6 +217,8 @@ void dispatch(call_ptr request) {
     return answer(*request, *std::move(refused));
   if (chosen)
     return receive_body(std::move(request), [](call_ptr complete) {
+      if (auto refused = refuse_change(*complete))
+        return answer(*complete, *std::move(refused));
       in_turn(std::move(complete), enter_once);
     });
   if (allowed.empty())

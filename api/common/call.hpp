@@ -17,6 +17,10 @@
 #include <string>
 #include <string_view>
 
+namespace postrider {
+class change_budget;
+}
+
 namespace postrider::net::server {
 class body_budget;
 }
@@ -50,6 +54,7 @@ struct service {
   std::shared_ptr<svix::app_directory> apps;
   std::shared_ptr<handler_pool> handlers;
   std::shared_ptr<token_owners> tokens;
+  std::shared_ptr<change_budget> changes;
   /// Of the responses that tenants have yet to read.
   std::shared_ptr<net::server::body_budget> responses;
 };

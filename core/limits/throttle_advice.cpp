@@ -24,6 +24,11 @@ throttle_advice advice_for(shared_resource resource) {
     return {"Its API queries wait their turn for a database connection.",
             "Have it make fewer or narrower queries, or raise "
             "storage.query_connections."};
+  case shared_resource::api_changes:
+    return {"Its keys or portal links have made too many or too large "
+            "changes, so further ones get 429.",
+            "Look for a loop in its audit log. Keys of the platform have no "
+            "such limit."};
   case shared_resource::delivery_cpu:
     return {"Its TLS handshakes or templates wait their turn for the CPU.",
             "Have it keep connections open, use smaller keys or simplify its "

@@ -19,13 +19,14 @@ enum class shared_resource : std::uint8_t {
   filters,
   api_cpu,
   api_queries,
+  api_changes,
   delivery_cpu,
   delivery_memory,
 };
 
-inline constexpr std::array<std::string_view, 7> shared_resource_names{
-    "ingest_connections", "ingest_queue", "filters",        "api_cpu",
-    "api_queries",        "delivery_cpu", "delivery_memory"};
+inline constexpr std::array<std::string_view, 8> shared_resource_names{
+    "ingest_connections", "ingest_queue", "filters",      "api_cpu",
+    "api_queries",        "api_changes",  "delivery_cpu", "delivery_memory"};
 
 inline std::string_view to_string(shared_resource which) {
   return shared_resource_names[static_cast<std::size_t>(which)];

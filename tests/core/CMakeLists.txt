@@ -27,6 +27,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     ordering/batch_property_test.cpp
     ordering/batch_splitter_test.cpp
     ordering/group_lines_test.cpp
+    ordering/endpoint_turns_test.cpp
     ordering/late_watch_test.cpp
     ordering/lines_property_test.cpp
     ordering/lines_test.cpp
@@ -57,6 +58,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     crypto/signature_test.cpp
     retry/spread_test.cpp
     supervision/suspects_test.cpp
+    limits/change_budget_test.cpp
     limits/cluster_shares_test.cpp
     limits/request_memory_test.cpp
     limits/tenant_limits_test.cpp

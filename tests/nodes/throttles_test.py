@@ -56,6 +56,25 @@ class Throttles(unittest.TestCase):
         line = f"tenant acme is over its share of {resource}"
         poll_equal(lambda: admin.log.read_text().count(line), 1)
 
+    def test_a_tenant_that_keeps_changing_is_refused(self):
+        def key_of(tenant):
+            self.api.call("PUT", f"/v1/tenants/{tenant}", {})
+            return self.api.call("POST", "/v1/keys", {
+                "name": tenant, "tenant": tenant, "scopes": ["manage"]})["key"]
+
+        def change(key):  # 4 MiB, with the quotes
+            return self.api.request(
+                "POST", "/v1/endpoints", "x" * ((4 << 20) - 2), key=key)
+
+        acme, other = key_of("acme"), key_of("other")
+        self.assertEqual({change(acme).status for _ in range(64)}, {400})
+        refused = change(acme)
+        self.assertEqual((refused.status, refused.json()["code"]),
+                         (429, "rate_limited"))
+        self.assertGreater(int(refused.headers["Retry-After"]), 0)
+        self.assertEqual((change(other).status, change("").status), (400, 400))
+        self.expect_throttled("api_changes", "front", self.admin)
+
     def test_an_api_node_reports_a_full_ingest_queue(self):
         self.assertEqual(self.api.call("GET", "/v1/throttles")["data"], [])
         self.assertEqual(sql(self.db, "select from postrider.throttle"), [])
