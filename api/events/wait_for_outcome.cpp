@@ -49,6 +49,8 @@ std::chrono::steady_clock::time_point next_look(waiting_call& one) {
 }
 
 std::string_view word_for(const std::vector<store::delivery_row>& rows) {
+  if (rows.empty()) // no deferred filter has matched
+    return "no_receiver";
   const auto all = std::ssize(rows);
   const auto brought =
       std::count_if(rows.begin(), rows.end(), [](const auto& row) {

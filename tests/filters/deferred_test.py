@@ -1,6 +1,7 @@
 """Filters that take too long for publishing are applied in the background."""
 import json
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from datetime import datetime, timedelta, timezone
 
@@ -96,6 +97,21 @@ class Deferred(NodeCase):
                             for one in self.deliveries(event["id"])],
                    [(wanted, "succeeded")])
         self.assertEqual(self.publish(costly(0, 1), id="key")["deliveries"], 1)
+
+    def test_waiting_reports_that_no_deferred_filter_matched(self):
+        self.endpoint("one", wanting(1))
+        event = {"tenant": self.tenant, "type": "a.b", "payload": costly(0)}
+        # A node that stops ends the wait.
+        with ThreadPoolExecutor() as pool, node(
+                self.db, "node.name=waiting", "node.role=api") as (api, _):
+            with self.no_background_filtering():
+                response = pool.submit(
+                    api.call, "POST", "/v1/events?wait=60s", event)
+                poll_equal(self.deferred, 1)
+        waited = response.result()
+        self.assertEqual(
+            (waited["deliveries"], waited["outcome"], waited["outcomes"]),
+            (1, "no_receiver", []))
 
     def test_many_slow_filters_on_a_small_event_are_deferred(self):
         for i in range(40):
