@@ -10,6 +10,7 @@
 #include "core/limits/seats.hpp"
 #include "core/limits/tenant_workers.hpp"
 #include "net/client/settings.hpp"
+#include "store/catalog/query_queue_full.hpp"
 #include "targets/target.hpp"
 
 #include <caf/actor_system.hpp>
@@ -101,8 +102,9 @@ public:
     const auto queued = queries_.fetch_add(1);
     if (queued >= limit) {
       --queries_;
-      return failed({store::error::kind::transient,
-                     "query queue is full (storage.query_queue)"});
+      return failed(store::query_queue_full{
+          "too many requests are waiting for the database "
+          "(storage.query_queue); retry later"});
     }
     auto call = std::shared_ptr<query_call>(
         new query_call{std::move(of), std::move(job), std::move(failed)},

@@ -1,5 +1,7 @@
 #include "actors/query/question_inbox.hpp"
 
+#include "store/catalog/query_queue_full.hpp"
+
 #include <caf/send.hpp>
 
 #include <algorithm>
@@ -38,7 +40,9 @@ bool question_inbox::put(query_call_ptr call, std::size_t most) {
   const auto& of = call->of();
   if (!of.tenant.empty() && others_->waiting(of.tenant) >= most) {
     lock.unlock();
-    call->fail(unanswered("too many queued queries for this tenant"));
+    call->fail(store::query_queue_full{
+        "too many requests of this tenant are waiting for the database; send "
+        "fewer at once"});
     return true;
   }
   const bool is_slowed =

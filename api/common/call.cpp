@@ -13,6 +13,7 @@
 #include "store/catalog/endpoints/order_group_conflict.hpp"
 #include "store/catalog/foreign.hpp"
 #include "store/catalog/older_node.hpp"
+#include "store/catalog/query_queue_full.hpp"
 #include "store/secrets/unsuitable_secret.hpp"
 
 #include <algorithm>
@@ -27,6 +28,8 @@ problem problem_of(const store::error& error) {
   if (error.what_kind() != store::error::kind::transient)
     return {500, "internal",
             "a database statement failed; the node's log has the cause"};
+  if (dynamic_cast<const store::query_queue_full*>(&error) != nullptr)
+    return try_again("storage_unavailable", error.what());
   return try_again("storage_unavailable",
                    error.is_outage()
                        ? "the database is temporarily unavailable"

@@ -96,7 +96,8 @@ std::optional<problem> refusal_of(const ingest_answer& answer) {
   case status::stored:
     return {};
   case status::overloaded:
-    return try_again("overloaded", "the queue is full; nothing was stored");
+    return try_again("overloaded", "the queue is full; nothing was stored. "
+                                   "Retry later, with fewer requests at once");
   case status::unavailable:
     return try_again("storage_unavailable",
                      "retry with the same id or Idempotency-Key");

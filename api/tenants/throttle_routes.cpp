@@ -64,11 +64,13 @@ const shape throttles_shown{
 std::vector<route> throttle_routes() {
   return {
       {"GET", "/v1/throttles", get_throttles, scope::read, belongs::to_platform,
-       operation{.id = "list_throttles",
-                 .summary = "List tenants that are being slowed, and why",
-                 .about = "An entry stays for a minute after its tenant was "
-                          "last over its share.",
-                 .answer = &throttles_shown}},
+       operation{
+           .id = "list_throttles",
+           .summary = "List tenants that are being slowed, and why",
+           .about =
+               "An entry stays for a minute after its tenant was "
+               "last over its share. A tenant's key cannot use this route.",
+           .answer = &throttles_shown}},
   };
 }
 

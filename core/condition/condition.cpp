@@ -56,7 +56,9 @@ constexpr auto cause_table = [] {
        "Start a node with the role worker or all.", platform_side},
       {unknown, behind, "unknown", "check_nodes",
        "Deliveries are late, and no limit of the endpoint explains it",
-       "Check the nodes, their master keys and the database.", platform_side},
+       "Check the nodes, their master keys and the database, and whether "
+       "`postrider tenants throttled` lists the tenant.",
+       platform_side},
       {retry_after, behind, "retry_after", "change_settings",
        "The receiver asked for a pause with Retry-After",
        "Raise the receiver's rate limit, or set the endpoint's rate just below "

@@ -21,7 +21,8 @@ throttle_advice advice_for(shared_resource resource) {
     return {"Its request bodies wait their turn for parsing or validation.",
             "Have it send smaller or fewer bodies, or add API nodes."};
   case shared_resource::api_queries:
-    return {"Its API queries wait their turn for a database connection.",
+    return {"Its API queries wait their turn for a database connection, and "
+            "get 503 if too many wait.",
             "Have it make fewer or narrower queries, or raise "
             "storage.query_connections."};
   case shared_resource::api_changes:
@@ -30,13 +31,14 @@ throttle_advice advice_for(shared_resource resource) {
             "Look for a loop in its audit log. Keys of the platform have no "
             "such limit."};
   case shared_resource::delivery_cpu:
-    return {"Its TLS handshakes or templates wait their turn for the CPU.",
-            "Have it keep connections open, use smaller keys or simplify its "
-            "templates, or add workers."};
+    return {"Its TLS handshakes, templates or large headers wait their turn "
+            "for the CPU.",
+            "Have it keep connections open, use smaller keys, templates and "
+            "headers, or add workers."};
   case shared_resource::delivery_memory:
     return {"Its requests wait for memory.",
-            "Have it use smaller bodies or faster receivers, or raise "
-            "delivery.window_bytes."};
+            "Have it use smaller bodies and headers or faster receivers, or "
+            "raise delivery.window_bytes."};
   }
   return {};
 }

@@ -78,6 +78,9 @@ class Shares(SharesCase):
                 searches += own
             self.api.call("GET", "/v1/event-types", key=quiet)
             self.assertEqual(self.blocked(), 1)
+            refused = self.api.request("POST", "/v1/events/search",
+                                       {"text": "x"}, key=tokens[-1])
+            self.assertIn("requests of this tenant", refused.json()["detail"])
         self.assertEqual({status_of(one) for one in searches}, {200, 503})
 
     def test_keys_are_looked_up_while_all_connections_are_busy(self):

@@ -59,7 +59,7 @@ class Throttles(unittest.TestCase):
     def test_a_tenant_that_keeps_changing_is_refused(self):
         def key_of(tenant):
             self.api.call("PUT", f"/v1/tenants/{tenant}", {})
-            return self.api.call("POST", "/v1/keys", {
+            return self.api.call("POST", "/v1/api-keys", {
                 "name": tenant, "tenant": tenant, "scopes": ["manage"]})["key"]
 
         def change(key):  # 4 MiB, with the quotes
