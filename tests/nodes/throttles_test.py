@@ -67,12 +67,12 @@ class Throttles(unittest.TestCase):
                 "POST", "/v1/endpoints", "x" * ((4 << 20) - 2), key=key)
 
         acme, other = key_of("acme"), key_of("other")
-        self.assertEqual({change(acme).status for _ in range(64)}, {400})
+        self.assertEqual({change(acme).status for _ in range(64)}, {422})
         refused = change(acme)
         self.assertEqual((refused.status, refused.json()["code"]),
                          (429, "rate_limited"))
         self.assertGreater(int(refused.headers["Retry-After"]), 0)
-        self.assertEqual((change(other).status, change("").status), (400, 400))
+        self.assertEqual((change(other).status, change("").status), (422, 422))
         self.expect_throttled("api_changes", "front", self.admin)
 
     def test_an_api_node_reports_a_full_ingest_queue(self):
