@@ -14,6 +14,8 @@ public:
   using milliseconds = std::chrono::milliseconds;
 
   static constexpr milliseconds look_every{250};
+  /// A partition that moves delivers nothing until its next owner has looked.
+  static constexpr milliseconds look_while_balancing{25};
 
   struct due {
     bool heartbeat = false;
@@ -29,11 +31,15 @@ public:
     if (out.heartbeat)
       next_heartbeat_ = now + heartbeat * 7 / 8;
     if (out.look)
-      next_look_ = now + (is_in_outage(now) ? 4 * look_every : look_every);
+      next_look_ = now
+                   + (is_in_outage(now)     ? 4 * look_every
+                      : expects_partitions_ ? look_while_balancing
+                                            : look_every);
     out.next = looks ? std::min(next_heartbeat_, next_look_) : next_heartbeat_;
     return out;
   }
 
+  void expect_partitions(bool soon) { expects_partitions_ = soon; }
   void succeeded() { failing_since_.reset(); }
   void failed(time_point now) { failing_since_ = failing_since_.value_or(now); }
 
@@ -46,6 +52,7 @@ private:
   time_point next_heartbeat_{};
   time_point next_look_{};
   std::optional<time_point> failing_since_;
+  bool expects_partitions_ = false;
 };
 
 } // namespace postrider::actors

@@ -258,6 +258,7 @@ void node_state::drop_lost(const lease_list& held) {
 }
 
 void node_state::balance(const store::heartbeat& got) {
+  timer.expect_partitions(false);
   if (std::exchange(drain, got.drain) != got.drain)
     options.partition.log(
         level::info, name,
@@ -277,11 +278,13 @@ void node_state::balance(const store::heartbeat& got) {
   else
     options.partition.counters->awaits_partitions = change > 0;
   // Otherwise counts may differ, because partitions have moved for their load.
-  if (joining || got.other_is_joining || got.has_older_node)
+  if (joining || got.other_is_joining || got.has_older_node) {
     shed(-change);
-  else
+  } else {
     for (const auto& move : loads.moves(got, 2 * options.heartbeat, now()))
       begin_drain(mine.at(move.partition), move.to);
+    timer.expect_partitions(loads.expects_partitions());
+  }
   joining = joining && change > 0;
   // One that has had its share stays ready while there is more to be had: when
   // a node leaves, all the others would else be unready at once.

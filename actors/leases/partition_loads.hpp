@@ -31,6 +31,7 @@ public:
   std::vector<partition_move> moves(const store::heartbeat& got,
                                     std::chrono::milliseconds settle_time,
                                     time_point now);
+  bool expects_partitions() const { return balancer_.expects_partitions(); }
 
 private:
   struct tracked {

@@ -93,6 +93,8 @@ std::vector<partition_move> load_balancer::step(const node_load& self,
     uneven_since_ = now;
   else if (now >= *uneven_since_ + uneven_for)
     balancing_until_ = now + balances_for;
+  expects_partitions_ =
+      self.total < mean && (uneven_since_ || now < balancing_until_);
 
   const auto goes_first = [&](const node_load& other) {
     return is_overloaded(other, mean, ends_below_mean)

@@ -64,8 +64,12 @@ public:
                                    std::vector<partition_load> own,
                                    std::vector<node_load> others,
                                    time_point now);
+  /// Whether another node may pass partitions to this one soon, as of the last
+  /// step.
+  bool expects_partitions() const { return expects_partitions_; }
 
 private:
+  bool expects_partitions_ = false;
   std::optional<time_point> uneven_since_;
   time_point balancing_until_{};
   double known_mean_ = 0;

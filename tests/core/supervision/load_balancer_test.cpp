@@ -139,6 +139,20 @@ TEST(LoadBalancer, LeavesASingleBusyPartitionAndLightTrafficAlone) {
   EXPECT_EQ(balanced_cluster(zipf_rates(2, 1), 3, 1).run(300s), 0u);
 }
 
+TEST(LoadBalancer, ExpectsPartitionsOnlyFromANodeThatCanPassSomeOn) {
+  const auto expects = [](node_load self, node_load other) {
+    load_balancer balancer;
+    balancer.step(self, {}, {other}, load_balancer::time_point{1h});
+    return balancer.expects_partitions();
+  };
+  const node_load light{{}, 100, 10};
+  const node_load busy{{}, 1'100, 1'000};
+  EXPECT_TRUE(expects(light, busy));
+  EXPECT_FALSE(expects(busy, light));
+  EXPECT_FALSE(expects(light, light));
+  EXPECT_FALSE(expects(light, {{}, 1'000, 1'000}));
+}
+
 TEST(LoadAverage, DoesNotDependOnHowOftenItIsUpdated) {
   for (const auto every : {100ms, 2'000ms}) {
     load_average::time_point now{};
