@@ -220,9 +220,11 @@ ingester_actor spawn_ingester(caf::actor_system& system,
                               std::vector<ingest_store_actor> stores) {
   const auto inbox = options.inbox;
   auto counters = options.counters;
-  // Its own thread, so that publishes do not wait behind busy partitions.
-  auto out = system.spawn<caf::detached>(ingester, std::move(options),
-                                         std::move(stores));
+  const bool detached = options.own_thread;
+  auto out =
+      detached ? system.spawn<caf::detached>(ingester, std::move(options),
+                                             std::move(stores))
+               : system.spawn(ingester, std::move(options), std::move(stores));
   inbox->open(out, std::move(counters));
   return out;
 }

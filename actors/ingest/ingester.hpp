@@ -30,6 +30,8 @@ struct ingester_options {
   std::chrono::milliseconds patience{15'000};
   /// One more store, for tenants that would wait behind the commits of others.
   std::optional<ingest_store_actor> reserve;
+  /// So that publishes do not wait behind busy partitions.
+  bool own_thread = false;
   log_sink log;
   counters_ptr counters;
   /// Tells the other nodes that something was committed.

@@ -133,10 +133,10 @@ reader_actor::behavior_type reader(reader_ptr self, reader_options options,
 
 reader_actor spawn_reader(caf::actor_system& system, reader_options options,
                           read_store_actor store) {
-  // Every delivery waits for several of its messages. On the shared threads,
-  // each of those would wait behind all busy partitions.
-  return system.spawn<caf::detached>(reader, std::move(options),
-                                     std::move(store));
+  if (options.own_thread)
+    return system.spawn<caf::detached>(reader, std::move(options),
+                                       std::move(store));
+  return system.spawn(reader, std::move(options), std::move(store));
 }
 
 } // namespace postrider::actors

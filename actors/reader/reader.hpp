@@ -37,6 +37,9 @@ struct reader_options {
   std::shared_ptr<flight_board> flights = std::make_shared<flight_board>();
   /// Finds the deliveries that are to end without a request.
   std::optional<health_store_actor> health;
+  /// Every delivery waits for several of its messages. On the shared threads,
+  /// each of those waits behind all busy partitions.
+  bool own_thread = false;
   log_sink log;
   counters_ptr counters;
 };

@@ -107,6 +107,7 @@ struct root_state {
         system, store.pooled_in(health_pool),
         options.node.takes_leases ? options.node.partition.tenants : nullptr));
     auto reading = options.reader;
+    reading.own_thread = true;
     reading.health = health;
     reading.flights = options.node.partition.flights;
     if (store.database.history)
@@ -160,6 +161,7 @@ struct root_state {
       stores.push_back(
           watch(spawn_ingest_store(system, ingest), part::service));
     auto how = options.ingester;
+    how.own_thread = true;
     if (!stores.empty())
       how.reserve = watch(spawn_ingest_store(system, ingest), part::service);
     ingester = watch(spawn_ingester(system, std::move(how), std::move(stores)),

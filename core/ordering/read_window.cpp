@@ -194,8 +194,10 @@ std::vector<delivery> read_window::take_handed(handover& from) {
 /// because the reader was slow.
 void read_window::note_arrival(std::span<const delivery> rows) {
   constexpr std::size_t few = 4;
+  std::unordered_map<std::int64_t, std::size_t> came;
   if (std::ranges::any_of(rows, [&](const delivery& row) {
-        return held_by(row.endpoint).rows <= few;
+        const auto has = held_by(row.endpoint).rows;
+        return has == 1 || (has <= few && ++came[row.endpoint] == has);
       }))
     quiet_ = 0;
 }

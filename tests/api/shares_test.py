@@ -78,10 +78,12 @@ class Shares(SharesCase):
                 searches += own
             self.api.call("GET", "/v1/event-types", key=quiet)
             self.assertEqual(self.blocked(), 1)
-            refused = self.api.request("POST", "/v1/events/search",
-                                       {"text": "x"}, key=tokens[-1])
-            self.assertIn("requests of this tenant", refused.json()["detail"])
-        self.assertEqual({status_of(one) for one in searches}, {200, 503})
+        responses = [http.client.HTTPResponse(one) for one in searches]
+        for response in responses:
+            self.enterContext(response).begin()
+        self.assertEqual({one.status for one in responses}, {200, 503})
+        self.assertTrue(any(b"requests of this tenant" in one.read()
+                            for one in responses))
 
     def test_keys_are_looked_up_while_all_connections_are_busy(self):
         tokens = [self.portal(f"listing{i}") for i in range(2)]

@@ -30,7 +30,8 @@ STORED = [
               due_at <= now(), isfinite(due_at)
        from postrider.delivery d left join postrider.event e on e.id = d.event
        order by d.id""",
-    """select correlation_id, jsonb_strip_nulls(to_jsonb(s)) - 'event'
+    """select correlation_id,
+              jsonb_strip_nulls(to_jsonb(s)) - '{event,owner}'::text[]
        from postrider.scheduled_delivery s
        left join postrider.event e on e.id = s.event order by s.id""",
     """select correlation_id, to_jsonb(a) - '{event,at,started_at}'::text[]

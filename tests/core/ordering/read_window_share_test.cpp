@@ -51,6 +51,7 @@ std::size_t taken_of_a_flood(bool has_other_tenant, bool endpoints_are_known) {
     window.assign(id, 1);
   auto rows = backlog(1, 5'000, 1, 1);
   rows.push_back(row(5'001, 9'000));
+  rows.back().event.bytes[0] = 1;
   while (const auto range = window.next())
     window.take(*range,
                 std::span{rows}.subspan(
@@ -290,6 +291,8 @@ TEST(ReadWindowShare, IsReadInSmallPiecesWhileSomethingIsNewElsewhere) {
     window.asking();
   take(window, {row(90'001, 9), row(90'002, 9)});
   EXPECT_GE(asked_for(), 500);
+  take(window, {row(90'003, 10), row(90'004, 10)});
+  EXPECT_LT(asked_for(), 200);
 }
 
 // -- groups -------------------------------------------------------------------
