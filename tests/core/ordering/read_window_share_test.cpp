@@ -51,7 +51,7 @@ std::size_t taken_of_a_flood(bool has_other_tenant, bool endpoints_are_known) {
     window.assign(id, 1);
   auto rows = backlog(1, 5'000, 1, 1);
   rows.push_back(row(5'001, 9'000));
-  rows.back().event.bytes[0] = 1;
+  rows.back().event.bytes.fill(7);
   while (const auto range = window.next())
     window.take(*range,
                 std::span{rows}.subspan(
@@ -65,7 +65,7 @@ std::size_t taken_of_a_flood(bool has_other_tenant, bool endpoints_are_known) {
 TEST(ReadWindowShare, PassesATenantThatFloodsWithManyEndpoints) {
   EXPECT_EQ(taken_of_a_flood(true, true), 1'000U);
   EXPECT_EQ(taken_of_a_flood(true, false), 1'000U);
-  EXPECT_EQ(taken_of_a_flood(false, false), 1'000U) << "it is not known yet";
+  EXPECT_EQ(taken_of_a_flood(false, false), 1'001U) << "it is not known yet";
   EXPECT_EQ(taken_of_a_flood(false, true), 5'000U);
 }
 
