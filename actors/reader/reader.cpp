@@ -52,7 +52,7 @@ void reader_state::wake() {
 void reader_state::fresh(const fresh_ptr& what) {
   if (what->made.empty())
     return wake();
-  handed.add(what->made);
+  handed.add(what->made, [this](auto one) { return !drivers.contains(one); });
   handed.skip_to(ended_upto);
   recent.add(what->events);
   // Any ids that are still missing belong to other publishers.

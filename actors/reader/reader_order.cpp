@@ -87,13 +87,19 @@ void reader_state::saw(const store::new_rows& got) {
 
 void reader_state::hand_out(delivery_list rows, bool were_read) {
   // What was asked before a partition changed hands is not its present state.
-  std::erase_if(rows, [this](const delivery& row) {
-    const bool foreign =
-        !drivers.contains(row.partition) || gained.contains(row.partition);
+  std::set<std::uint16_t> lost;
+  std::erase_if(rows, [&](const delivery& row) {
+    const bool is_lost = !drivers.contains(row.partition);
+    if (is_lost)
+      lost.insert(row.partition);
+    const bool foreign = is_lost || gained.contains(row.partition);
     if (foreign)
       window.leave(row.id);
     return foreign;
   });
+  // Otherwise an endpoint that began to lag would be read to its end.
+  for (const auto partition : lost)
+    window.drop(partition);
   gauge();
   if (rows.empty()) {
     regated.clear();

@@ -28,8 +28,8 @@ void reader_state::go_on() {
   if (!postponed.empty())
     if (auto rows = take_passable(); !rows.empty())
       return fetch(std::move(rows), 0, {});
-  // So many lagging endpoints always have rows, and the poll below never comes.
-  if (window.skipped().size() > many_lagging && now() >= peek_at)
+  // While lagging endpoints always have rows, the poll below never comes.
+  if (std::exchange(has_read_shares, false) && now() >= peek_at)
     return ask_peek();
   // By turns: in a steady flow there is always something new, and what is due
   // or was left out must not wait for its end.
@@ -177,6 +177,7 @@ bool reader_state::ask_shares() {
   auto shares = window.next_shares();
   if (shares.empty())
     return false;
+  has_read_shares = true;
   share_query query;
   query.upto = window.cursor();
   for (const auto& one : shares)
@@ -217,6 +218,7 @@ bool reader_state::ask_due_shares() {
   auto shares = window.next_due_shares();
   if (shares.empty())
     return false;
+  has_read_shares = true;
   due_query query;
   for (const auto& one : shares)
     query.only.push_back({one.partition, one.endpoint, one.after, one.limit});

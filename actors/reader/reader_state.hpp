@@ -172,6 +172,7 @@ struct reader_state {
   bool armed = false;
   bool busy = false;
   bool woken = false;
+  bool has_read_shares = false; ///< in the last turn
   bool waiting = false; ///< for what this node is committing
   bool may_wait = true; ///< it has not just waited to no end
   bool anew = false;    ///< it may be another life of the database

@@ -5,10 +5,13 @@
 
 namespace postrider {
 
-void handover::add(std::span<const fresh_delivery> made) {
+void handover::add(std::span<const fresh_delivery> made,
+                   const std::function<bool(std::uint16_t)>& is_foreign) {
   for (const auto& one : made) {
     highest_ = std::max(highest_, one.row.id);
-    waiting_.try_emplace(waiting_.end(), one.row.id, one);
+    const auto added = waiting_.try_emplace(waiting_.end(), one.row.id, one);
+    if (is_foreign && is_foreign(one.row.partition))
+      added->second.queued = false;
   }
   while (waiting_.size() > most)
     waiting_.erase(std::prev(waiting_.end()));

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <span>
 
@@ -24,7 +25,10 @@ public:
   /// So many wait at most; those with the highest ids are dropped beyond that.
   static constexpr std::size_t most = 2'000;
 
-  void add(std::span<const fresh_delivery> made);
+  /// Of a row in another node's partition, only the id counts. Otherwise a
+  /// burst would make its endpoint lag here, and this node would read it all.
+  void add(std::span<const fresh_delivery> made,
+           const std::function<bool(std::uint16_t)>& is_foreign = {});
 
   /// The one that follows this id at once, or null.
   const fresh_delivery* next(std::int64_t id) const;

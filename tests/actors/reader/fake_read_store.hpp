@@ -26,6 +26,8 @@ struct read_world {
   bool hold_contents = false;
   /// Called before each ordinary read.
   std::function<void()> at_read;
+  /// Called before each read of lagging endpoints.
+  std::function<void()> at_share;
   /// Called before each answer to a sweep.
   std::function<void()> at_sweep;
 
@@ -125,7 +127,11 @@ inline fake_read_store_actor::behavior_type fake_read_store(
         });
       },
       [=](atom::share, const actors::share_query& q) {
-        return reply("share", [&](auto view) { return share_of(view, q); });
+        return reply("share", [&](auto view) {
+          if (world->at_share)
+            world->at_share();
+          return share_of(view, q);
+        });
       },
       [=](atom::due, const actors::due_query& q) {
         return reply("due", [&](auto view) { return due_of(view, q); });

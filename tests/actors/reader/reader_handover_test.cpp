@@ -164,13 +164,28 @@ TEST_F(ReaderHandover, IsWaitedForWhereItFillsAGap) {
   EXPECT_EQ(world_.asked["read"], 0);
 }
 
+TEST_F(ReaderHandover, ReachesAPartitionThatIsGainedWhileItWaits) {
+  world_.hold_contents = true;
+  add(2);
+  hand_over();
+  const auto id = world_.add(3, 1);
+  batch_.made.push_back({*world_.table.find(id), true});
+  hand_over();
+  const auto& one = drive(1);
+  own();
+  world_.hold_contents = false;
+  tell(store_, atom::free_v);
+  EXPECT_EQ(one.seen.claimed, (id_list{id}));
+}
+
 TEST_F(ReaderHandover, OfAPartitionThatIsDrivenElsewhereIsPassedBy) {
-  const auto others = world_.add(3, 1);
-  batch_.made.push_back({*world_.table.find(others), true});
+  for (int i = 0; i < 50; ++i) // more than an endpoint's share
+    batch_.made.push_back({*world_.table.find(world_.add(3, 1)), true});
   const auto own = add();
   hand_over();
   EXPECT_EQ(zero_.seen.claimed, (id_list{own}));
   EXPECT_EQ(world_.asked["read"], 0);
+  EXPECT_EQ(world_.asked["share"], 0);
   EXPECT_EQ(counters_->in_window, 1u);
   EXPECT_EQ(counters_->handed_over, 1u);
 }

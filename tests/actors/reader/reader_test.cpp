@@ -245,6 +245,48 @@ TEST_F(Reader, ReadsDueRetriesAndSharesInASteadyFlow) {
   EXPECT_GT(world_.asked["share"], 0);
 }
 
+TEST_F(Reader, FindsNewRowsWhileLaggingEndpointsAlwaysHaveMore) {
+  const auto& claimed = drive(0).seen.claimed;
+  own();
+  for (int i = 0; i < 2'000; ++i)
+    world_.add(1 + i % 2);
+  pass(100ms);
+  // Each read takes 1 ms, and meanwhile the other endpoint's rows finish.
+  std::size_t done = 0;
+  std::int64_t quiet = 0;
+  int reads = 0;
+  int found_at = 0;
+  world_.at_share = [&] {
+    if (++reads == 10)
+      quiet = world_.add(3);
+    for (; done < claimed.size(); ++done) {
+      found_at = claimed[done] == quiet ? reads : found_at;
+      world_.table.remove(claimed[done]);
+      caf::anon_send(reader_, atom::left_v, id_list{claimed[done]});
+    }
+    advance(1ms);
+  };
+  for (const std::int64_t id : {1, 3, 5, 7})
+    finish(id);
+  EXPECT_GT(reads, 200);
+  EXPECT_GT(found_at, 10);
+  EXPECT_LT(found_at, 30);
+}
+
+TEST_F(Reader, ReadsNoBacklogOfAPartitionThatWasLostDuringARead) {
+  const auto& zero = drive(0);
+  drive(1);
+  own();
+  for (int i = 0; i < 200; ++i)
+    world_.add(1, 1);
+  world_.at_read = [&] {
+    caf::anon_send(reader_, atom::own_v, actors::owned_list{{0, zero.actor}});
+  };
+  pass(100ms);
+  EXPECT_GT(world_.asked["read"], 0);
+  EXPECT_EQ(world_.asked["share"], 0);
+}
+
 TEST_F(Reader, DoesNotAskOverAndOverWithoutRoom) {
   drive(0);
   own();
