@@ -264,7 +264,7 @@ std::vector<delivery> read_window::take_swept(std::span<const delivery> rows) {
     if (row.due == 0 && row.id > cursor_)
       break;
     if (row.due != 0) {
-      if (!is_known(row.id) && has_room(row)) {
+      if (!is_known(row.id) && (has_room(row) || admit_beyond_share(row))) {
         hold(row);
         out.push_back(row);
       }

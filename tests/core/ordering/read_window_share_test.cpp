@@ -69,6 +69,16 @@ TEST(ReadWindowShare, PassesATenantThatFloodsWithManyEndpoints) {
   EXPECT_EQ(taken_of_a_flood(false, true), 5'000U);
 }
 
+TEST(ReadWindowShare, IsNoLimitForAnImmediateDeliveryThatASweepFinds) {
+  auto window = started({.rows = 16'000}, 1'000);
+  window.take(window.next().value(), backlog(1, 1, 400, 1));
+  auto due = row(1'000, 1);
+  due.due = 1;
+  EXPECT_TRUE(window.take_swept(std::vector{due}).empty());
+  due.stream = -due.id;
+  EXPECT_EQ(window.take_swept(std::vector{due}).size(), 1U);
+}
+
 TEST(ReadWindowShare, ReadsALaggingEndpointBesideAnotherTenantsThousands) {
   auto window = started({.rows = 16'000}, 5'020);
   window.assign(9'000, 2);
