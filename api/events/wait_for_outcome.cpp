@@ -5,6 +5,7 @@
 #include "api/common/views.hpp"
 #include "api/events/waiting_room.hpp"
 #include "core/retry/retry.hpp"
+#include "store/catalog/events/events.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -22,6 +23,7 @@ struct waiting_call {
   stored_event event;
   patience until;
   std::chrono::milliseconds pause{100}; ///< between looks for first attempts
+  int looks_for_missing = 10;           ///< that are left
 };
 using waiting_ptr = std::shared_ptr<waiting_call>;
 
@@ -49,7 +51,7 @@ std::chrono::steady_clock::time_point next_look(waiting_call& one) {
 }
 
 std::string_view word_for(const std::vector<store::delivery_row>& rows) {
-  if (rows.empty()) // no deferred filter has matched
+  if (rows.empty())
     return "no_receiver";
   const auto all = std::ssize(rows);
   const auto brought =
@@ -74,6 +76,25 @@ void finish(waiting_call& one, std::string_view outcome,
               std::move(one.event.headers));
 }
 
+/// On Citus a read can miss a delivery that is changing state, and retention
+/// can have dropped it. One whose deferred filter did not match is not missing:
+/// its event no longer counts it.
+bool lacks_deliveries(store::catalog& db, const stored_event& event,
+                      const std::vector<store::delivery_row>& rows) {
+  if (std::ssize(rows) >= std::min(event.deliveries, most_shown))
+    return false;
+  const auto now = store::find_event(db, event.id);
+  return !now || std::ssize(rows) < now->deliveries;
+}
+
+void look(const waiting_ptr& one);
+
+bool look_again(const waiting_ptr& one,
+                std::chrono::steady_clock::time_point at) {
+  return one->request->on->room->wait(
+      one->event.id, std::numeric_limits<int>::max(), at, [one] { look(one); });
+}
+
 void look(const waiting_ptr& one) {
   one->request->on->engine.query(
       asker_of(*one->request),
@@ -86,12 +107,15 @@ void look(const waiting_ptr& one) {
             std::ranges::any_of(
                 rows, one->until.immediate ? awaits_first_attempt : is_open)
             && std::chrono::steady_clock::now() < one->until.deadline;
-        if (early
-            && one->request->on->room->wait(
-                one->event.id, std::numeric_limits<int>::max(), next_look(*one),
-                [one] { look(one); }))
+        if (early && look_again(one, next_look(*one)))
           return;
-        finish(*one, word_for(rows), rows);
+        if (std::ranges::any_of(rows, is_open)
+            || !lacks_deliveries(db, one->event, rows))
+          return finish(*one, word_for(rows), rows);
+        if (--one->looks_for_missing == 0
+            || !look_again(one, std::chrono::steady_clock::now()
+                                    + std::chrono::milliseconds{20}))
+          finish(*one, "unknown", rows);
       },
       // It is stored all the same, and that is what the status says.
       [one](const store::error&) { finish(*one, "unknown", {}); });

@@ -57,6 +57,19 @@ TEST_F(Wait, EndsWithTheLastDelivery) {
   EXPECT_EQ(send("20s").at("outcome"), "failed");
 }
 
+TEST_F(Wait, ClaimsNoOutcomeForDeliveriesThatItCannotFind) {
+  here.endpoint(shop.url());
+  here.endpoint(shop.url());
+  EXPECT_EQ(send("20s", R"(,"id":"k")").at("outcome"), "succeeded");
+  for (const std::size_t left : {1U, 0U}) {
+    here.sql("delete from postrider.attempt where endpoint = "
+             "(select min(endpoint) from postrider.attempt) returning 1");
+    const auto said = send("100ms", R"(,"id":"k")", 200);
+    EXPECT_EQ(said.at("outcome"), "unknown");
+    EXPECT_EQ(said.at("outcomes").size(), left);
+  }
+}
+
 TEST_F(Wait, SaysHowThingsStandWhenTheTimeIsUp) {
   here.endpoint(shop.url(), "*", R"("retry":"1h")");
   status = 503;
