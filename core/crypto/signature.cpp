@@ -141,10 +141,13 @@ bool equal_in_constant_time(std::string_view a, std::string_view b) {
 }
 
 std::string sha256(std::string_view bytes) {
+  // Fetched once: a fetch takes a global lock, and each API request gets here.
+  static const EVP_MD* const algorithm =
+      EVP_MD_fetch(nullptr, "SHA256", nullptr);
   std::string digest(32, '\0');
   if (EVP_Digest(bytes.data(), bytes.size(),
                  reinterpret_cast<unsigned char*>(digest.data()), nullptr,
-                 EVP_sha256(), nullptr)
+                 algorithm, nullptr)
       != 1)
     throw std::runtime_error("OpenSSL could not compute a SHA-256");
   return digest;
