@@ -109,6 +109,7 @@ transport::outcome transport::write(std::string_view head,
                                     std::string_view body) {
   if (tls_) {
     clear_tls_errors();
+    allow_another_ticket(state_of(tls_.get()));
     const auto next = head.empty() ? body : head;
     const auto most = std::min<std::size_t>(next.size(), 1 << 20);
     return of_tls(SSL_write(tls_.get(), next.data(), static_cast<int>(most)));

@@ -3,6 +3,8 @@
 #include "tests/support/certificates.hpp"
 #include "tests/support/receiver_socket.hpp"
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <openssl/ssl.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -34,6 +36,8 @@ public:
     std::string address = "127.0.0.1";
     std::uint16_t port = 0;
     std::function<void(SSL_CTX*)> configure = {};
+    /// How many requests first get a ticket and 204 on the same connection.
+    int kept_alive = 0;
   };
 
   resuming_server(const certificate_files& files, options how)
@@ -112,14 +116,25 @@ private:
   void serve(int socket) {
     const timeval patience{20, 0};
     setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
+    const int on = 1;
+    setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     const std::unique_ptr<SSL, decltype(&SSL_free)> owner{
         SSL_new(context_.get()), SSL_free};
     auto* tls = owner.get();
     SSL_set_fd(tls, socket);
     std::array<char, 4096> request{};
-    if (SSL_accept(tls) != 1
-        || SSL_read(tls, request.data(), request.size()) <= 0)
+    const auto reads_request = [&] {
+      return SSL_read(tls, request.data(), request.size()) > 0;
+    };
+    if (SSL_accept(tls) != 1 || !reads_request())
       return;
+    for (int left = how_.kept_alive; left > 0; --left) {
+      const std::string_view kept = "HTTP/1.1 204 No Content\r\n\r\n";
+      SSL_new_session_ticket(tls);
+      SSL_write(tls, kept.data(), static_cast<int>(kept.size()));
+      if (!reads_request())
+        return;
+    }
     ++requests;
     std::string body = SSL_session_reused(tls) == 1 ? "resumed" : "full";
     body += SSL_get0_peer_certificate(tls) ? "+certificate" : "";

@@ -72,5 +72,14 @@ TEST_F(TlsWorkers, AFloodOfTicketsEndsTheConnection) {
   EXPECT_EQ(status_after(1000), std::nullopt);
 }
 
+TEST_F(TlsWorkers, ATicketForEachResponseKeepsTheConnection) {
+  const testing::resuming_server there{files_, {.kept_alive = 300}};
+  auto request = request_of("quiet", there);
+  request.body = std::make_shared<const std::string>();
+  for (int i = 0; i < 300; ++i)
+    ASSERT_EQ(post(client_, request).status, 204) << i;
+  EXPECT_EQ(post(client_, request).status, 200);
+}
+
 } // namespace
 } // namespace postrider::net

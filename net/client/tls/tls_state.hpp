@@ -5,6 +5,7 @@
 
 #include <openssl/ssl.h>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 
@@ -20,6 +21,13 @@ struct tls_state {
   bool identity_unusable = false;
   bool socket_empty = false; ///< the last read from it took all there was
 };
+
+/// Call it for each write. The limit on `late_steps` then ends a flood, but not
+/// a long-lived connection with a ticket or key update for each response.
+inline void allow_another_ticket(tls_state& of) {
+  constexpr int steps_per_ticket = 4;
+  of.late_steps = std::max(0, of.late_steps - steps_per_ticket);
+}
 
 /// For an `SSL` that `tls_context::connect` made.
 inline tls_state& state_of(const SSL* tls) {
