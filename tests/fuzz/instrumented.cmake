@@ -31,6 +31,7 @@ set(sources
   core/crypto/ecdsa.cpp
   core/crypto/hmac.cpp
   core/crypto/pem.cpp
+  core/crypto/redaction.cpp
   core/crypto/signature.cpp
   core/crypto/signature_options.cpp
   core/crypto/signature_pattern.cpp
@@ -59,6 +60,7 @@ set(sources
   core/json/json_parts.cpp
   core/json/json_place.cpp
   core/json/json_pointer.cpp
+  core/json/json_scan.cpp
   core/json/json_tame.cpp
   core/json/json_text.cpp
   core/json/json_tree.cpp
@@ -67,10 +69,12 @@ set(sources
   core/notifications/link.cpp
   core/notifications/mailbox.cpp
   core/notifications/mime.cpp
+  core/payload_lifetime.cpp
   core/portal/setting_values.cpp
   core/public_id.cpp
   core/schedule.cpp
   core/text/csv_reader.cpp
+  core/text/escapes.cpp
   core/text/row_reader.cpp
   core/text/text_decoder.cpp
   core/text_encoding.cpp
@@ -132,6 +136,9 @@ target_link_libraries(fuzzed PUBLIC Boost::headers Boost::url OpenSSL::Crypto
   PkgConfig::IDN2 PkgConfig::SIMDJSON nlohmann_json::nlohmann_json ${RE2_LIBRARY}
   ${ICU_LIBRARY} ZLIB::ZLIB fmt::fmt)
 target_link_options(fuzzed PUBLIC -fsanitize=${sanitizers})
+# Its function `decimal` would hide the class of that name.
+set_source_files_properties("${CMAKE_SOURCE_DIR}/api/openapi/shape.cpp"
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 postrider_unite(fuzzed)
 postrider_precompile(fuzzed)
 
