@@ -36,6 +36,7 @@ class Event:
     key: str = "a"  # its ordering key, and `key` in a JSON payload
     account: str = "x"  # its header X-Account
     is_json: bool = True
+    has_large_headers: bool = False
     deliver_at: float | None = None
     expires_at: float | None = None
     id: str = ""

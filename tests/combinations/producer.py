@@ -13,7 +13,7 @@ from aged_events import backdate, make_day
 from facts import subscribes
 from harness import poll, sql
 from observations import Event
-from settings import SOURCES, TYPES
+from settings import LARGE_HEADERS, SOURCES, TYPES
 
 # Unlike publish_many, this name also exists in release 0.2.0.
 PUBLISH = """
@@ -55,7 +55,9 @@ def random_event(rng, name, step, position):
     text = (f'{{ "name":"<{name}>",  "key": "{key}", "total":1.50,{pad}\n'
             f'"note":"\\u00e9é{note}"}}' if is_json else f"\0<{name}>{note}\n")
     return Event(name, text.encode(), type_, key, account, is_json,
-                 position=position)
+                 position=position,
+                 has_large_headers=position < 150
+                 and step.get("seed", 0) % 4 == 1)
 
 
 class Producer:
@@ -85,7 +87,8 @@ class Producer:
     def fields(self, event):
         return {"tenant": self.seen.tenant, "id": f"outbox:a.b:{event.name}",
                 "type": event.type, "ordering_key": event.key,
-                "headers": {"X-Account": event.account},
+                "headers": {"X-Account": event.account}
+                | (LARGE_HEADERS if event.has_large_headers else {}),
                 "content_type": "application/json" if event.is_json
                 else "application/octet-stream",
                 "deliver_at": timestamp(event.deliver_at),

@@ -75,6 +75,8 @@ READ_ONLY = {"condition",
 # The members of a group should agree on these (ordering.md, "Order groups").
 GROUP_FIELDS = ["ordering", "ordering_key", "stream_sequence"]
 
+# A node needs several reads for 128 events that have these.
+LARGE_HEADERS = {f"X-Pad-{number}": "p" * 4000 for number in range(4)}
 # Nodes store, read and sign a payload over 1 MiB apart from the others.
 LARGE_BYTES = (1127 * 1024, 2047 * 1024)
 # Each script has a large event for an endpoint that starts with each of these.
