@@ -1,5 +1,18 @@
 #include "tests/api/described.hpp"
 
+#include <nlohmann/json.hpp>
+
+// Valijson puts these into std::optional before their iterators are complete.
+// Without the specializations, that makes nlohmann/json try them as ranges.
+namespace valijson::adapters {
+class NlohmannJsonArray;
+class NlohmannJsonObject;
+} // namespace valijson::adapters
+template <>
+struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonArray> {};
+template <>
+struct nlohmann::adl_serializer<valijson::adapters::NlohmannJsonObject> {};
+
 #include <valijson/adapters/nlohmann_json_adapter.hpp>
 #include <valijson/schema.hpp>
 #include <valijson/schema_parser.hpp>
