@@ -1,9 +1,11 @@
-cmake_minimum_required(VERSION 3.25)
+# The lower bound is Debian 12's, on which deploy/run needs no other toolchain.
+cmake_minimum_required(VERSION 3.25...4.4)
 project(postrider VERSION 0.4.0 LANGUAGES CXX)
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_CXX_FLAGS_RELEASE "-O2")
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/cmake")
 # GCC 12 removes the first store in `T x{a}; run([&] { x = may_throw(); });`
@@ -21,7 +23,7 @@ endif()
 # Another compiler may warn about something new, which must not stop its user.
 set(tested_compiler OFF)
 if("${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES
-    "^(GNU (12|14)|Clang (14|19))[.]")
+    "^(GNU (12|14|16)|Clang (14|19))[.]")
   set(tested_compiler ON)
 endif()
 option(POSTRIDER_WERROR "Treat warnings as errors" ${tested_compiler})
@@ -48,6 +50,9 @@ pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx>=6.4)
 if(PQXX_VERSION VERSION_GREATER_EQUAL 7)
   # It deprecates exec_params and binarystring, and 6.4 lacks their successors.
   target_compile_options(PkgConfig::PQXX INTERFACE -Wno-deprecated-declarations)
+else()
+  # It includes <ciso646>, which libstdc++ 15 and later answer with a #warning.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-cpp>)
 endif()
 pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq>=14)
 pkg_check_modules(SIMDJSON REQUIRED IMPORTED_TARGET simdjson>=3.0)

@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 # Rejects an include that goes up or sideways in the layers, and a library that
 # is used outside the folder that owns it.
 # Run as: cmake -DROOT=<source dir> -P check_layers.cmake

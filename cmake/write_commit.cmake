@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 # Writes the source that knows the commit, when it is another than before.
 # Run as: cmake -DROOT=<source dir> -DOUTPUT=<file> -P write_commit.cmake
 execute_process(COMMAND git -C "${ROOT}" describe --always --dirty --abbrev=12

@@ -10,10 +10,14 @@ if(POSTRIDER_SANITIZE)
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 endif()
 
+# At level 2, GCC 16 takes a temporary in one arm of ?: for a dangling pointer.
+add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wdangling-pointer=1>)
+
 add_compile_definitions($<$<CONFIG:Debug>:POSTRIDER_SLOW_BUILD>)
-# The code under test is optimized; the tests should compile quickly.
+# The code under test is optimized; the tests should compile quickly. The
+# program with failpoints shares the engine's precompiled header, and so its -O2.
 add_compile_options(
-  $<IF:$<STREQUAL:$<TARGET_PROPERTY:NAME>,postrider_failpoints>,-Og,-O0>)
+  $<$<NOT:$<STREQUAL:$<TARGET_PROPERTY:NAME>,postrider_failpoints>>:-O0>)
 
 # Debian's own, which has python3-jsonschema and python3-psycopg2.
 find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH REQUIRED)

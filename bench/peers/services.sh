@@ -38,7 +38,7 @@ stop_postgres() {
 }
 
 start_services() {
-  g++ -O2 -std=c++20 sink.cpp -o sink
+  g++ -O2 -std=c++23 sink.cpp -o sink
   ./sink "$PEERS_SINKPORT" &
   PEERS_SINK_PID=$!
   start_postgres

@@ -7,9 +7,10 @@ add_executable(postrider_failpoints EXCLUDE_FROM_ALL
   ${sources_with_failpoints})
 target_compile_definitions(postrider_failpoints PRIVATE POSTRIDER_FAILPOINTS)
 # Without its allocator, which asks for the time before libfaketime can tell it.
+get_target_property(program_libraries postrider LINK_LIBRARIES)
+list(FILTER program_libraries EXCLUDE REGEX JEMALLOC)
 target_link_libraries(postrider_failpoints PRIVATE
-  "$<FILTER:$<TARGET_PROPERTY:postrider,LINK_LIBRARIES>,EXCLUDE,JEMALLOC>"
-  CAF::core Boost::headers
+  ${program_libraries} CAF::core Boost::headers
   OpenSSL::SSL OpenSSL::Crypto PkgConfig::PQXX PkgConfig::PQ fmt::fmt)
 
 find_package(nlohmann_json REQUIRED)
@@ -61,7 +62,6 @@ postrider_precompile(postrider_failpoints LIKE postrider_actors)
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   # Fast enough for the tests, and quicker to compile than -O2.
   target_compile_options(postrider_ledgers PRIVATE -O1)
-  target_compile_options(postrider_failpoints PRIVATE -O1)
 endif()
 
 postrider_test(ledgers_test UNITE LABEL unit

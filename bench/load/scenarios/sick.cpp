@@ -63,8 +63,8 @@ double sick_run::part(bool beside, int round) {
   stage_.settle();
   stage_.pause(300ms);
   // Alone, as many go to nobody: what publishing costs is no sickness.
-  publish_beside(beside ? sick_
-                        : load_targets{{bench_stage::tenant, "bench.nobody"}});
+  const load_targets nobody{{bench_stage::tenant, "bench.nobody"}};
+  publish_beside(beside ? sick_ : nobody);
   report_.phases.push_back(drain(fmt::format("{}: drain {}", name, round)));
   const auto rate = report_.phases.back().rate();
   if (round == 1) {
