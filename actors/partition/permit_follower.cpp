@@ -134,7 +134,11 @@ void permit_follower::repeat_overdue() {
 void permit_follower::repeat_overdue(endpoint_gate& of) {
   constexpr seconds overdue{2};
   const auto now = context_.now();
-  if (of.unconfirmed)
+  // A probe waits for a permit that counts all failures. If a report was lost,
+  // the health clock's reminders would keep it from becoming overdue below.
+  const bool is_probe_blocked =
+      of.trying != 0 && of.word.failures < of.failures;
+  if (of.unconfirmed || is_probe_blocked)
     breakers_.ask_again(of);
   if (of.at_gate > 0) {
     // Without the returned rows, which may be on their way here again. If the

@@ -47,6 +47,18 @@ protected:
     settle();
   }
 
+  /// Like `settle`, but drops the next message that `actor` gets.
+  template <class Handle>
+  void lose_next_message(const Handle& actor) {
+    while (!scheduler_.prioritize(actor))
+      ASSERT_TRUE(scheduler_.try_run_once()) << "no message came";
+    auto& mailbox = scheduler_.next_job<caf::scheduled_actor>().mailbox();
+    mailbox.fetch_more();
+    std::get<caf::scheduled_actor::normal_queue_index>(mailbox.queue().queues())
+        .take_front();
+    settle();
+  }
+
   /// Moves the clock, a millisecond at a time: a timer that is set again on
   /// the way runs as often as it would.
   void pass(std::chrono::milliseconds by) {

@@ -103,6 +103,21 @@ TEST_F(PartitionTrials, SendsTheTrialAsSoonAsWhatWasInFlightHasEnded) {
   EXPECT_EQ(sick_.moves.back().state, healthy);
 }
 
+TEST_F(PartitionTrials, SendsAProbeAlthoughAFailureReportWasLost) {
+  claim_side_by_side(1, 8);
+  fail(0, 6);
+  jobs_.at(7).reply_to->deliver(answered(500));
+  lose_next_message(sick_.asker);
+  pass(5s);
+  clock();
+  claim({held_row(1, true)});
+  for (int i = 0; i < 5; ++i) {
+    pass(1s);
+    clock();
+  }
+  EXPECT_EQ(jobs_.size(), 9u);
+}
+
 TEST_F(PartitionTrials, KeepsATrialThatWasDeferred) {
   is(degraded);
   clock();
