@@ -30,6 +30,14 @@ function notATransaction(): TransactionError {
   );
 }
 
+// Kysely 0.29 refuses a query on an ended transaction, mostly with a plain Error.
+function rethrowKysely(error: unknown): never {
+  const ended = /^Transaction is already (committed|committing|rolled back)/;
+  if (error instanceof Error && ended.test(error.message))
+    throw notATransaction();
+  throw error;
+}
+
 function send(tx: Transaction, statement: string, values: Values): unknown {
   const text = statement.replaceAll("?", "cast(? as text)");
   let count = 0;
@@ -41,7 +49,9 @@ function send(tx: Transaction, statement: string, values: Values): unknown {
     const query = { kind: "RawNode", sqlFragments: [sql], parameters: [] };
     const queryId = { queryId: "postrider" };
     if (tx.isTransaction)
-      return tx.executeQuery({ sql, parameters: values, query, queryId });
+      return Promise.resolve(
+        tx.executeQuery({ sql, parameters: values, query, queryId }),
+      ).catch(rethrowKysely);
   } else if ("execute" in tx) {
     const query = { toQuery: () => ({ sql, params: values }) };
     if ("rollback" in tx) return tx.execute({ getSQL: () => query });
