@@ -1,7 +1,7 @@
 // Each provider's own package signs the request, or confirms the test's
 // signature, before a node gets it.
 import assert from "node:assert/strict";
-import { createHmac, createSign, generateKeyPairSync, webcrypto } from "node:crypto";
+import { createHmac, createSign, generateKeyPairSync } from "node:crypto";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 
@@ -16,9 +16,6 @@ import { Webhook as SvixWebhook } from "svix";
 import twilio from "twilio";
 
 import { startNode } from "./node.js";
-
-// Shopify's adapter expects a global `crypto`, which Node.js 18 lacks.
-globalThis.crypto ??= webcrypto;
 
 const secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 const form = { "content-type": "application/x-www-form-urlencoded" };

@@ -1,6 +1,5 @@
 // Each provider's own verifier, as `(headers, body, secret) => accepted`. They
 // only compute; none opens a connection.
-import { webcrypto } from "node:crypto";
 
 import { verify } from "@octokit/webhooks-methods";
 import "@shopify/shopify-api/adapters/web-api";
@@ -8,9 +7,6 @@ import { ApiVersion, LogSeverity, shopifyApi } from "@shopify/shopify-api";
 import bolt from "@slack/bolt";
 import Stripe from "stripe";
 import { Webhook } from "svix";
-
-// Shopify's adapter expects a global `crypto`, which Node.js 18 lacks.
-globalThis.crypto ??= webcrypto;
 
 /** Shopify's verifier requires these besides the signature. */
 export const shopifyHeaders = {

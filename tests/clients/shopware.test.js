@@ -1,14 +1,11 @@
 // An app built on Shopware's JavaScript SDK receives the profile `shopware`.
 import assert from "node:assert/strict";
-import { webcrypto } from "node:crypto";
 import { once } from "node:events";
 import http from "node:http";
 import { buffer } from "node:stream/consumers";
 import { after, before, test } from "node:test";
 import { AppServer, InMemoryShopRepository } from "@shopware-ag/app-server-sdk";
 import { startNode, until } from "./node.js";
-
-globalThis.crypto ??= webcrypto; // Node.js 18
 
 const SECRET = "the-shop-secret-from-registration";
 const shops = new InMemoryShopRepository();

@@ -1,6 +1,5 @@
 // Both major versions of Svix's own client against one node.
 import assert from "node:assert/strict";
-import { webcrypto } from "node:crypto";
 import { test } from "node:test";
 import * as svix1 from "svix";
 import * as svix2 from "svix2";
@@ -13,8 +12,6 @@ import { createFixture, refusal } from "./svix/fixture.js";
 import messages from "./svix/messages.js";
 import portal from "./svix/portal.js";
 import replays from "./svix/replays.js";
-
-globalThis.crypto ??= webcrypto; // Node 18 has it behind a flag
 
 const cases = {
   ...applications,

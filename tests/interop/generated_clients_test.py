@@ -10,7 +10,7 @@ from harness import migrated_database, node, receiver
 from svix_sdk import ROOT, TOOLS, skip
 
 GENERATOR = TOOLS / "generator/bin"
-COMPILER = ROOT / "clients/typescript/node_modules/.bin"
+COMPILER = ROOT / "tests/clients/node_modules/.bin"
 TYPESCRIPT = """
 const changed = await api.PATCH("/v1/endpoints/{id}", {
   params: { path: { id: data.id } }, body: { filter: { type: ["b"] } } });

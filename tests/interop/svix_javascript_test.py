@@ -14,6 +14,5 @@ for package in "svix", "svix2":
             [ROOT / "dashboard/node_modules/.bin/esbuild", "--bundle",
              "--platform=node", "--log-level=error",
              sources / "KitchenSink.test.ts"], stdout=bundle)
-        output += run_against_node(["node", "--experimental-global-webcrypto",
-                                    "--test-reporter=tap", bundle.name])
+        output += run_against_node(["node", "--test-reporter=tap", bundle.name])
 expect_passed(len(re.findall(r"(?m)^ +ok \d+ - [^#\n]+$", output)), 2, output)

@@ -79,7 +79,7 @@ install_packages() {
   stage "packages of the suites" deploy/prepare "$@"
   for name; do read -ra folders <<<"${folders[*]} $(suite_value "$name" npm)"; done
   if [ "${#folders[@]}" != 0 ]; then
-    stage Node.js use_debian_nodejs
+    stage Node.js require_nodejs
     stage npm install_npm_packages "${folders[@]}"
   fi
   if has systems "$@" && [ "${SKIP_PACKAGES-}" != 1 ]; then

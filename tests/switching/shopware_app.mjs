@@ -1,12 +1,10 @@
 // An app on Shopware's SDK. It prints its port, logs each request to the file
 // `requests`, and responds with the status in the file `status-EVENT_ID`, if any.
-import { webcrypto } from "node:crypto";
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { text } from "node:stream/consumers";
 
-globalThis.crypto ??= webcrypto;
 const require = createRequire(new URL("../clients/", import.meta.url));
 const { AppServer, InMemoryShopRepository } = require("@shopware-ag/app-server-sdk");
 

@@ -111,7 +111,9 @@ export function readJson(text: string): unknown {
   try {
     return parseJson(text, true);
   } catch (cause) {
-    throw new Error(`is not valid JSON: ${(cause as Error).message}`);
+    throw new Error(`is not valid JSON: ${(cause as Error).message}`, {
+      cause,
+    });
   }
 }
 
