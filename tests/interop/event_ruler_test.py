@@ -120,5 +120,5 @@ class EventRuler(FilterCase):
 
 if __name__ == "__main__":
     if not (shutil.which("java") and JARS.exists()):
-        skip(f"needs Java 17 and {JARS}, which tests/run --interop installs")
+        skip(f"needs Java 25 and {JARS}, which tests/run --interop installs")
     unittest.main()

@@ -107,7 +107,7 @@ group.initial.rebalance.delay.ms=0
 
 def require_kafka() -> None:
     if not (shutil.which("java") and any(JARS.glob("kafka_*.jar"))):
-        print("skipped: needs Java 17 and build/tools/interop/kafka, "
+        print("skipped: needs Java 25 and build/tools/interop/kafka, "
               "which tests/run --interop installs if Maven is present")
         sys.exit(77)
 

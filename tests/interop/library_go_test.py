@@ -70,5 +70,5 @@ class Go(conformance.Suite):
 
 if __name__ == "__main__":
     if not (TOOLS / "library-go").exists():
-        skip("needs Go 1.21 or newer, or micromamba, and tests/run --interop")
+        skip("needs Go 1.27 or newer, or micromamba, and tests/run --interop")
     unittest.main()

@@ -34,5 +34,5 @@ class Types(unittest.TestCase):
 
 if __name__ == "__main__":
     if not MAGO.exists():
-        skip("needs Rust 1.95 or newer, for tests/run --interop to build Mago")
+        skip("needs Rust 1.100 or newer, for tests/run --interop to build Mago")
     unittest.main()

@@ -6,12 +6,10 @@ import sys
 import unittest
 
 from harness import poll
-from svix_sdk import ROOT, TOOLS, skip
+from svix_sdk import ROOT, use_pypi_environment
 
-PACKAGES = next(TOOLS.glob("python/lib/*/site-packages"), TOOLS)
-if not (PACKAGES / "opentelemetry").exists():
-    skip("opentelemetry-proto is missing; tests/run --interop installs it")
-sys.path[:0] = [str(PACKAGES), str(ROOT / "tests/tracing")]
+use_pypi_environment()
+sys.path.insert(0, str(ROOT / "tests/tracing"))
 from google.protobuf import json_format  # noqa: E402
 from opentelemetry.proto.collector.trace.v1 import (  # noqa: E402
     trace_service_pb2 as service)

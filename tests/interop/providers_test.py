@@ -13,12 +13,12 @@ from urllib.parse import urlencode
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from harness import sql
-from svix_sdk import ROOT, TOOLS, skip
+from svix_sdk import ROOT, use_pypi_environment
 
 sys.path.append(str(ROOT / "tests/sources"))
 from webhook_case import SECRET, WebhookCase, hex_mac, post  # noqa: E402
 
-PACKAGES = next(TOOLS.glob("python/lib/*/site-packages"), TOOLS)
+PACKAGES = use_pypi_environment()
 FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 ADYEN_KEY = "44782DEF547AAA06C910C43932B1EB0C71FC68D9D0C057550C48EC2ACF6BA056"
 
@@ -213,7 +213,6 @@ class Providers(WebhookCase):
             "product.update")
 
     def check_standard_webhooks(self):
-        sys.path.append(str(PACKAGES))
         from standardwebhooks import Webhook
         secret, body = "whsec_" + "abcd" * 8, '{"type":"a","n":1}'
         self.put("standard", "standard", secret=secret)
@@ -238,6 +237,4 @@ class Providers(WebhookCase):
 
 
 if __name__ == "__main__":
-    if not (PACKAGES / "Adyen").exists():
-        skip("the providers' packages are missing; see tests/run --interop")
     unittest.main()

@@ -6,14 +6,11 @@ from base64 import b64encode
 from importlib import import_module
 from pathlib import Path
 
-from svix_sdk import TOOLS, skip
+from svix_sdk import use_pypi_environment
 
-sys.path += map(str, [Path(__file__).resolve().parents[1] / "switching",
-                      *TOOLS.glob("python/lib/*/site-packages")])
-try:
-    import railhook
-except ImportError:
-    skip("needs the PyPI package railhook, which tests/run --interop installs")
+use_pypi_environment()
+sys.path.append(str(Path(__file__).resolve().parents[1] / "switching"))
+import railhook  # noqa: E402
 
 
 class RailhookSdk(import_module("railhook_test").Railhook):

@@ -5,6 +5,7 @@ They name real hosts, so they and the node get a network with loopback only.
 import os
 import subprocess
 import sys
+import sysconfig
 import tempfile
 from pathlib import Path
 
@@ -24,6 +25,20 @@ RESOLVER = {
 def skip(reason):
     print(reason)
     sys.exit(77)
+
+
+def use_pypi_environment():
+    """Restarts the script on the Python that has requirements.txt.
+
+    Returns the folder of its packages.
+    """
+    venv = TOOLS / "python"
+    if Path(sys.prefix) != venv:
+        if not (venv / "installed").exists():
+            skip("needs the Python packages that tests/run --interop installs")
+        python = venv / "bin/python"
+        os.execv(python, [python, *sys.orig_argv[1:]])
+    return Path(sysconfig.get_path("purelib"))
 
 
 def isolate():

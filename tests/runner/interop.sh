@@ -18,26 +18,37 @@ take_interop_paths() {
   done
 }
 
+require_python() {
+  local wanted found
+  wanted=$(<.python-version)
+  found=$(python3 --version 2>/dev/null) || found=none
+  if ! [[ $found =~ \ 3\.([0-9]+) && ${BASH_REMATCH[1]} -ge ${wanted#3.} ]]; then
+    echo "tests/run: the suite interop needs Python $wanted or newer as python3" \
+      "on PATH (found: $found)" >&2
+    return 1
+  fi
+}
+
 # install_interop_python FOLDER LIST
 install_interop_python() {
   local list=tests/interop/$2 venv=$interop_folder/$1
-  if cmp -s "$list" "$venv/installed"; then return; fi
-  /usr/bin/python3 -m venv --clear "$venv"
+  if cat .python-version "$list" | cmp -s - "$venv/installed"; then return; fi
+  python3 -m venv --clear "$venv"
   "$venv/bin/pip" install --quiet --disable-pip-version-check --no-deps \
     --no-compile --only-binary :all: --requirement "$list"
-  cp "$list" "$venv/installed"
+  cat .python-version "$list" >"$venv/installed"
 }
 
 # Debian 12 has Go 1.19, which is too old.
 has_go() {
-  [[ $(go version 2>/dev/null) =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 21 ]
+  [[ $(go version 2>/dev/null) =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 27 ]
 }
 
 build_interop_go() (
   PATH=$interop_folder/go/bin:$PATH
   if ! has_go && command -v micromamba >/dev/null; then
     micromamba create --quiet --yes --prefix "$interop_folder/go" \
-      --override-channels --channel conda-forge 'go-nocgo=1.25'
+      --override-channels --channel conda-forge 'go-nocgo=1.27'
     hash -r
   fi
   has_go || return 0
@@ -54,7 +65,7 @@ build_interop_go() (
 build_interop_mago() {
   local root=${XDG_CACHE_HOME:-$HOME/.cache}/postrider-mago
   [[ $(cargo --version 2>/dev/null) =~ \ 1\.([0-9]+) ]] &&
-    [ "${BASH_REMATCH[1]}" -ge 95 ] || return 0
+    [ "${BASH_REMATCH[1]}" -ge 100 ] || return 0
   CARGO_PROFILE_DEV_DEBUG=false CARGO_INCREMENTAL=0 nice cargo install --quiet \
     --locked --debug --version 1.29.0 --root "$root" mago
   ln -sf "$root/bin/mago" "$interop_folder/mago"
@@ -85,6 +96,7 @@ extract_interop_web_servers() (
 )
 
 install_interop_packages() {
+  require_python
   mkdir -p "$interop_folder"
   build_interop_go
   build_interop_mago

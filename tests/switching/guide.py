@@ -1,6 +1,5 @@
 """Runs the code blocks of a switching guide beside background traffic."""
 import subprocess
-import sys
 import tempfile
 import threading
 import unittest
@@ -27,7 +26,7 @@ class GuideCase(unittest.TestCase):
         # An embedded PostgreSQL runs as another user if the test is root.
         self.folder.chmod(0o755)
         (self.folder / "postrider").symlink_to(Path(BINARY).resolve())
-        (self.folder / "python3").symlink_to(sys.executable)
+        (self.folder / "python3").symlink_to("/usr/bin/python3")
         for example in (DOCS / "examples").iterdir():
             (self.folder / example.name).symlink_to(example)
         self.variables = {"PATH": f"{self.folder}:{environment()['PATH']}"}
