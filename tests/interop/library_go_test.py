@@ -14,8 +14,7 @@ sys.path.append(str(ROOT / "tests/libraries"))
 import conformance  # noqa: E402
 
 VARIABLES = os.environ | {
-    "PATH": f"{TOOLS}/go/bin:{os.environ['PATH']}", "CGO_ENABLED": "0",
-    "GOTOOLCHAIN": "local", "GOPROXY": "off",
+    "CGO_ENABLED": "0", "GOTOOLCHAIN": "local", "GOPROXY": "off",
     "GOFLAGS": "-trimpath"}  # lets the build cache serve any folder
 MISUSE = """package misuse
 import ("database/sql"; "github.com/jackc/pgx/v5"; "postrider")
@@ -70,5 +69,5 @@ class Go(conformance.Suite):
 
 if __name__ == "__main__":
     if not (TOOLS / "library-go").exists():
-        skip("needs Go 1.27 or newer, or micromamba, and tests/run --interop")
+        skip("needs Go 1.27 or newer, and tests/run --interop")
     unittest.main()

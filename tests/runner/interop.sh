@@ -39,18 +39,11 @@ install_interop_python() {
   cat .python-version "$list" >"$venv/installed"
 }
 
-# Debian 12 has Go 1.19, which is too old.
 has_go() {
   [[ $(go version 2>/dev/null) =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 27 ]
 }
 
 build_interop_go() (
-  PATH=$interop_folder/go/bin:$PATH
-  if ! has_go && command -v micromamba >/dev/null; then
-    micromamba create --quiet --yes --prefix "$interop_folder/go" \
-      --override-channels --channel conda-forge 'go-nocgo=1.27'
-    hash -r
-  fi
   has_go || return 0
   # Fills the module and build caches for library_go_test.py, which builds offline.
   CGO_ENABLED=0 GOTOOLCHAIN=local go build -C tests/libraries/go_driver -trimpath \
@@ -77,7 +70,7 @@ install_interop_jars() {
   if cmp -s "$list" "$folder/installed" || ! command -v mvn >/dev/null; then return; fi
   rm -rf "$folder"
   mvn --quiet --batch-mode --file "$list" -DoutputDirectory="$folder" \
-    org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies
+    org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies
   cp "$list" "$folder/installed"
 }
 
