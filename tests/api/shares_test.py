@@ -76,6 +76,7 @@ class Shares(SharesCase):
                                   token) for _ in range(13)]
                 poll(lambda own=own: answered(own))
                 searches += own
+            poll_equal(self.blocked, 1)
             self.api.call("GET", "/v1/event-types", key=quiet)
             self.assertEqual(self.blocked(), 1)
         responses = [http.client.HTTPResponse(one) for one in searches]
