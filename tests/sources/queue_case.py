@@ -169,6 +169,7 @@ class QueueCase(ParkingCases, SourceCase):
             broker.start()
         self.send(numbered(60, 80))
         self.eventually(self.stored, numbered(0, 80))
-        self.assertGreater(
-            node.metric("rows_total", 'source="shop",result="duplicate"'), 0)
+        # Rows are counted after their commit.
+        self.eventually(lambda: node.metric(
+            "rows_total", 'source="shop",result="duplicate"') > 0, True)
         self.assertEqual(node.failures(), {})
