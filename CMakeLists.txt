@@ -11,6 +11,11 @@ list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/cmake")
 # GCC 12 removes the first store in `T x{a}; run([&] { x = may_throw(); });`
 # although `run` catches the exception and x is read afterwards.
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fno-tree-dse>)
+# Clang 14 makes libstdc++'s std::is_constant_evaluated() true at run time if it
+# is written with `if consteval`, and then appending to a string copies it whole.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15)
+  add_compile_options(-U__cpp_if_consteval -Wno-builtin-macro-redefined)
+endif()
 
 option(POSTRIDER_TESTS "Build the tests" OFF)
 option(POSTRIDER_BENCH "Build the micro benchmarks" OFF)
