@@ -73,11 +73,8 @@ class Package(FolderCase):
     @classmethod
     def setUpClass(cls):
         output = cls.enterClassContext(tempfile.TemporaryDirectory())
-        # Unlike deploy/package, the tests may use another compiler than
-        # Debian's, whose C++ runtime belongs to no package.
-        multiarch = run("dpkg-architecture", "-qDEB_HOST_MULTIARCH").strip()
         cls.package = run(SOURCE / "deploy/debian/build-deb", BUILD, output,
-                          f"-l/usr/lib/{multiarch}", umask=0o077).strip()
+                          umask=0o077).strip()
 
     def dpkg(self, *arguments):
         run("dpkg", f"--root={self.folder}", "--log=/dev/null",
