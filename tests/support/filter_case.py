@@ -2,7 +2,7 @@
 import json
 import uuid
 
-from harness import receiver, sql
+from harness import poll_equal, receiver, sql
 from node_case import NodeCase
 
 
@@ -56,6 +56,9 @@ class FilterCase(NodeCase):
 
     def routed(self) -> dict[str, list[str]]:
         """The uids of the endpoints with a delivery, by event key."""
+        # On a busy machine, publishing leaves some filters for later.
+        poll_equal(lambda: sql(self.db, "select postrider.has_deferred(%s)",
+                               self.tenant), [(False,)])
         return dict(sql(self.db, """
             with d as materialized (select event, endpoint
                                     from postrider.delivery),
