@@ -61,7 +61,7 @@ void add_bench_relay(CLI::App& bench, action& chosen) {
     command->remove_option(command->get_option(name));
   command->footer(
       "Starts a private PostgreSQL and RabbitMQ. The comparison with\n"
-      "pg-transactional-outbox needs Node.js 26 and `npm install` in "
+      "pg-transactional-outbox needs Node.js 22 and `npm install` in "
       "bench/peers;\n"
       "without them, the report says that it was skipped.\n\n"
       "EXAMPLES\n"

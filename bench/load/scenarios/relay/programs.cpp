@@ -32,7 +32,7 @@ bool is_executable(const fs::path& file) {
 
 bool is_recent_node(const fs::path& node) {
   constexpr auto check =
-      "process.exit(+(parseInt(process.versions.node) < 26))";
+      "process.exit(+(parseInt(process.versions.node) < 22))";
   return is_executable(node) && run({{node.string(), "-e", check}}).status == 0;
 }
 
@@ -121,7 +121,7 @@ peer_programs find_peers(const std::string& folder) {
                                 "repository's folder bench/peers",
                                 found.script.string());
   else if (found.node.empty())
-    found.problem = "Node.js 26 or later is not on PATH";
+    found.problem = "Node.js 22 or later is not on PATH";
   else if (!fs::exists(peers / "node_modules/pg-transactional-outbox"))
     found.problem =
         fmt::format("its packages are missing; run: npm install --prefix {}",
