@@ -55,7 +55,9 @@ class PayloadSpace(unittest.TestCase):
             group by first_delivery / 10000 order by min(-first_delivery)""")
 
     def size(self, ago):
-        return sql(self.db, f"select pg_table_size({DAY})", ago)[0][0]
+        # It is null if the day is replaced by its copy during the query.
+        return poll(lambda: sql(
+            self.db, f"select pg_table_size({DAY})", ago)[0][0])
 
     def test_expires_stored_days_and_frees_their_space(self):
         whole = self.size(9)
