@@ -210,10 +210,12 @@ class ingest_call {
 public:
   using answer = std::function<void(ingest_status, std::vector<ingest_result>)>;
 
-  ingest_call(std::vector<new_event> events, answer done)
+  ingest_call(std::vector<new_event> events, answer done,
+              time_point since = std::chrono::steady_clock::now())
       : events_{std::move(events)},
         count_{events_.size()},
-        done_{std::move(done)} {
+        done_{std::move(done)},
+        since_{since} {
     for (const auto& event : events_)
       bytes_ += event.payload.size() + size_of_headers(event.headers);
     alone_ = count_ > 0 && events_[0].rule != batch_rule::independent;
@@ -257,7 +259,7 @@ private:
   std::size_t bytes_ = 0;
   bool alone_ = false;
   answer done_;
-  time_point since_ = std::chrono::steady_clock::now();
+  time_point since_;
   std::atomic<bool> answered_{false};
 };
 using ingest_call_ptr = std::shared_ptr<ingest_call>;

@@ -15,13 +15,16 @@ using names = std::vector<std::string>;
 
 class IngestQueue : public ::testing::Test {
 protected:
-  static ingest_call_ptr call_of(const names& tenants, std::size_t bytes = 0) {
+  /// A clock that does not depend on the machine's speed.
+  time_point tick() { return clock_ += 1us; }
+
+  ingest_call_ptr call_of(const names& tenants, std::size_t bytes = 0) {
     std::vector<new_event> events(tenants.size());
     for (std::size_t i = 0; i < tenants.size(); ++i)
       events[i].tenant = tenants[i];
     events[0].payload.resize(bytes);
-    return std::make_shared<ingest_call>(std::move(events),
-                                         [](auto, const auto&) {});
+    return std::make_shared<ingest_call>(
+        std::move(events), [](auto, const auto&) {}, tick());
   }
 
   /// Returns the lanes of the calls that are refused.
@@ -31,7 +34,7 @@ protected:
   }
 
   ingest_batch take(connection by = connection::regular) {
-    return queue_.take(by, 500, std::chrono::steady_clock::now() + elapsed_);
+    return queue_.take(by, 500, tick() + elapsed_);
   }
 
   static names lanes(const ingest_batch& calls) {
@@ -42,6 +45,7 @@ protected:
   }
 
   std::size_t limit_ = 20'000;
+  time_point clock_;
   std::chrono::milliseconds elapsed_{0};
   ingest_costs costs_;
   throttle_board throttled_;
@@ -118,7 +122,7 @@ TEST_F(IngestQueue, SeparatesCallsThatTurnedOutTooCostly) {
   const auto both = take();
   ASSERT_EQ(both.size(), 2U);
   costs_.raise("noisy", both[0]->max_work + 1);
-  queue_.put_back(both, std::chrono::steady_clock::now());
+  queue_.put_back(both, tick());
   EXPECT_EQ(lanes(take()), names{"quiet"});
   const auto alone = take();
   ASSERT_EQ(lanes(alone), names{"noisy"});
@@ -134,7 +138,7 @@ TEST_F(IngestQueue, BoundsTheFirstTryOfALoneCommand) {
   const auto first = take();
   EXPECT_EQ(first.at(0)->max_work, 4000);
   costs_.raise("noisy", 4001);
-  queue_.put_back(first, std::chrono::steady_clock::now());
+  queue_.put_back(first, tick());
   EXPECT_EQ(take().at(0)->max_work, 0);
 }
 
@@ -177,6 +181,9 @@ TEST_F(IngestQueue, KeepsOrderAndLosesNothing) {
   limit_ = 3000;
   std::map<std::string, std::deque<ingest_call_ptr>> expected;
   std::vector<ingest_batch> running;
+  // A call that was admitted is not refused when its commit has to be repeated.
+  // These events came back since the last admission.
+  std::size_t returned = 0;
   const auto start = [&](connection by) {
     auto taken = take(by);
     for (const auto& call : taken) {
@@ -196,14 +203,18 @@ TEST_F(IngestQueue, KeepsOrderAndLosesNothing) {
         ASSERT_EQ(refused, expected[refused->lane].back());
         expected[refused->lane].pop_back();
       }
+      if (!expected[tenant].empty() && expected[tenant].back() == call)
+        returned = 0;
     } else if (running.size() < 2) {
       start(action == 6 ? connection::reserve : connection::regular);
     } else if (const auto ended = running.back(); action == 6) {
       running.pop_back();
       costs_.raise(tenant, static_cast<std::int64_t>(random() % 50));
-      queue_.put_back(ended, std::chrono::steady_clock::now());
-      for (auto call = ended.rbegin(); call != ended.rend(); ++call)
+      queue_.put_back(ended, tick());
+      for (auto call = ended.rbegin(); call != ended.rend(); ++call) {
         expected[(*call)->lane].push_front(*call);
+        returned += (*call)->count();
+      }
     } else {
       running.pop_back();
       queue_.release(ended);
@@ -213,8 +224,20 @@ TEST_F(IngestQueue, KeepsOrderAndLosesNothing) {
       for (const auto& call : calls)
         waiting += call->count();
     ASSERT_EQ(queue_.events(), waiting);
-    ASSERT_LE(waiting, limit_);
+    ASSERT_LE(waiting, limit_ + returned);
   }
+}
+
+TEST_F(IngestQueue, ExceedsItsLimitOnlyUntilTheNextAdmission) {
+  limit_ = 1000;
+  put("large", 900);
+  const auto repeated = take();
+  EXPECT_EQ(put("small", 200), names{});
+  queue_.put_back(repeated, tick());
+  EXPECT_EQ(queue_.events(), 1100U);
+  EXPECT_EQ(put("large"), names{"large"});
+  EXPECT_EQ(put("small"), names{"large"});
+  EXPECT_EQ(queue_.events(), 201U);
 }
 
 TEST_F(IngestQueue, CountsHeadersAsBytes) {
