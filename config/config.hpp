@@ -137,6 +137,9 @@ struct http_config {
   std::string proxy;             ///< `http://host:port`; empty: none
   std::string proxy_credentials; ///< `user:password`
   std::string user_agent;        ///< empty: `postrider/<version>`
+  bool proxy_resolves = false;
+  std::vector<std::string> no_proxy;
+  bool search_domains = false;
 };
 
 struct guard_config {

@@ -3,6 +3,7 @@
 #include "core/attempt.hpp"
 #include "core/http/address.hpp"
 #include "core/http/header_lines.hpp"
+#include "core/http/no_proxy.hpp"
 #include "core/http/url.hpp"
 #include "core/model.hpp"
 #include "net/byte_stream.hpp"
@@ -34,10 +35,14 @@ struct http_client_options {
   address_guard guard;
   /// Asked for names instead of the system's name servers.
   std::optional<name_server> names;
-  /// An HTTP proxy through which everything goes, in tunnels (CONNECT) to the
-  /// addresses that the guard has judged; itself it is not judged.
+  /// An HTTP proxy, which is asked for tunnels (CONNECT) to the addresses that
+  /// SSRF protection has checked. Its own address is not checked.
   std::optional<url> proxy = {};
   std::string proxy_credentials = {}; ///< `user:password`, if it wants any
+  /// The proxy gets host names instead, unchecked, and plain HTTP requests in
+  /// absolute form.
+  bool proxy_resolves = false;
+  no_proxy_list no_proxy = {}; ///< reached directly, with every check
   /// PEM bundle to trust; the system's store when empty.
   std::string ca_file;
   /// An idle connection is closed after this long.
@@ -57,8 +62,7 @@ struct http_client_options {
   std::size_t max_connections = 4096;
   /// See `accept_known_server`. For calls to our own API, never for deliveries.
   std::string known_server = {};
-  /// Applies the search list of resolv.conf. Never for names from tenants.
-  /// `apply` does not change it.
+  /// Applies the search list of resolv.conf.
   bool search_domains = false;
   /// An HTTP/1.1 response body may take the rest of the request's timeout.
   bool await_body = false;
@@ -96,6 +100,9 @@ struct http_request {
   bool text_response = false;
   bool http2 = false;      ///< offers it by ALPN; has no effect without TLS
   std::string tenant = {}; ///< TLS sessions are resumed only within one tenant
+  /// Looks the host up even if a connection is pooled, within the DNS TTL, and
+  /// stops using connections to addresses that it no longer has.
+  bool resolve_again = false;
 };
 
 struct http_client_gauges {
@@ -106,7 +113,7 @@ struct http_client_gauges {
 /// An I/O loop on a thread of its own, with keep-alive connections per origin.
 ///
 /// Every address is looked up, judged by the guard and then dialled as judged,
-/// on each new connection. No redirect is followed and
+/// on each new connection, unless a proxy resolves. No redirect is followed and
 /// nothing is tried twice, except once on a new connection after a 421, or if a
 /// reused one ends before the first byte of a response. A connection with
 /// unread, surplus or malformed bytes is never used again. As soon as a
