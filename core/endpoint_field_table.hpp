@@ -22,12 +22,14 @@ enum class text_kind : std::uint8_t {
   url,
   retry,
   statuses,
+  success_statuses,
   signature,
   ordering_key,
   members, ///< an object of texts
   filter,
   batch,
-  request_template
+  request_template,
+  certificates ///< in PEM
 };
 
 /// Lists (types, headers) have their own SQL; other fields are plain columns.
@@ -243,6 +245,25 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
        .kind = text_kind::request_template,
        .null_if = "the payload is sent unchanged"},
       structs.request_template...);
+  row({.name = "success_statuses",
+       .option = "--success-statuses",
+       .help = "Statuses that count as success, such as 2xx,302; every 2xx "
+               "always does",
+       .kind = text_kind::success_statuses,
+       .null_if = "only 2xx counts as success"},
+      structs.success_statuses...);
+  row({.name = "retry_any_error",
+       .option = "--retry-any-error",
+       .help = "Also retry when no request could be sent, such as after a "
+               "blocked address or a template failure"},
+      structs.retry_any_error...);
+  row({.name = "ca_certificate",
+       .option = "--ca-certificate",
+       .help = "PEM certificates of the authorities to trust for this endpoint",
+       .max = 16'384,
+       .kind = text_kind::certificates,
+       .null_if = "the node's authorities are trusted"},
+      structs.ca_certificate...);
 }
 
 } // namespace postrider

@@ -29,6 +29,7 @@ struct endpoint_settings {
   std::string profile;
   bool http2 = true;
   std::string method = "POST";
+  bool retry_any_error = false;
 };
 
 /// All stored fields. The engine parses the ones added here, or ignores them.
@@ -48,6 +49,8 @@ struct endpoint_values : endpoint_settings {
   std::string batch;  ///< `batch_limits` as JSON; empty: none
   /// JSON, with credentials masked; empty: none.
   std::string request_template;
+  std::string success_statuses;
+  std::string ca_certificate; ///< PEM; empty: none
 };
 
 /// A client certificate for mutual TLS, in PEM.
@@ -87,6 +90,9 @@ struct endpoint_fields {
   std::optional<bool> http2 = {};
   std::optional<std::string> method = {};
   std::optional<std::string> request_template = {};
+  std::optional<std::string> success_statuses = {};
+  std::optional<bool> retry_any_error = {};
+  std::optional<std::string> ca_certificate = {};
   /// JSON, if `health_policy` is not built in.
   std::optional<std::string> health_rules = {};
   /// The fields and `headers/NAME`s that `profile` supplied, separated by

@@ -90,6 +90,8 @@ struct endpoint : endpoint_settings {
   bool locked = false;
   /// Which statuses are tried again; nothing: the usual ones.
   std::optional<status_set> retry_statuses;
+  /// Includes every 2xx, and wins over `retry_statuses`; nothing: only 2xx.
+  std::optional<status_set> success_statuses;
   health_record health;
   /// Deliveries that were taken back and may be at hand; below zero: because
   /// their payload was erased.

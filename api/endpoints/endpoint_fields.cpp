@@ -95,7 +95,9 @@ std::optional<std::string> read_text_field(object_reader& body,
     return read_template(body, found);
   if (field.kind == text_kind::plain)
     return body.free_text(field.name, max_length);
-  auto text = field.kind == text_kind::statuses || field.kind == text_kind::name
+  auto text = field.kind == text_kind::statuses
+                      || field.kind == text_kind::success_statuses
+                      || field.kind == text_kind::name
                   ? body.id(field.name, max_length)
                   : body.token(field.name, max_length);
   if (!text)
@@ -116,6 +118,8 @@ std::optional<std::string> read_text_field(object_reader& body,
     check_choice(body, field, *text, policies);
   if (field.kind == text_kind::statuses)
     check("bad_statuses", parse_retry_statuses(*text));
+  if (field.kind == text_kind::success_statuses)
+    check("bad_statuses", parse_success_statuses(*text));
   if (field.kind == text_kind::signature)
     check("bad_signature", parse_signature_scheme(*text));
   if (field.kind == text_kind::ordering_key) {

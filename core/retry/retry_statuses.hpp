@@ -35,4 +35,9 @@ const status_set& usual_retry_statuses();
 std::variant<status_set, std::string>
 parse_retry_statuses(std::string_view text);
 
+/// The same syntax for the statuses that count as success, 200 to 599. The
+/// result has every 2xx, listed or not, and excluding one is an error.
+std::variant<status_set, std::string>
+parse_success_statuses(std::string_view text);
+
 } // namespace postrider

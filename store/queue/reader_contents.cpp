@@ -73,6 +73,15 @@ retry_policy policy_of(std::string_view text) {
   return *find_retry_policy("default");
 }
 
+// Nor must an expression, which SQL can set to any text.
+std::optional<status_set> statuses_of(std::string_view text, auto parse) {
+  if (text.empty())
+    return std::nullopt;
+  const auto parsed = parse(text);
+  const auto* set = std::get_if<status_set>(&parsed);
+  return set ? std::optional{*set} : std::nullopt;
+}
+
 std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
                                         const endpoint_values& values) {
   auto out = std::make_shared<endpoint>();
@@ -110,11 +119,10 @@ std::shared_ptr<endpoint> read_endpoint(const pg::rows& from, int row,
   out->retry = policy_of(values.retry);
   if (headers)
     out->headers = *std::move(headers);
-  if (!values.retry_statuses.empty()) {
-    auto set = parse_retry_statuses(values.retry_statuses);
-    if (auto* good = std::get_if<status_set>(&set))
-      out->retry_statuses = *good;
-  }
+  out->retry_statuses =
+      statuses_of(values.retry_statuses, parse_retry_statuses);
+  out->success_statuses =
+      statuses_of(values.success_statuses, parse_success_statuses);
   out->health = read_health(from, row, health_column);
   out->custom_health = parse_health_rules(from.bytes(row, health_rules_column));
   out->typed_extensions = from.boolean(row, typed_extensions_column);

@@ -207,6 +207,10 @@ std::string integration_setting(const endpoint_fields& to) {
 
 /// The most recent feature in use: its label in errors, and its name.
 std::pair<std::string, const char*> newest_feature(const endpoint_fields& to) {
+  if (!to.success_statuses.value_or("").empty())
+    return {"success_statuses", "receiver_settings"};
+  if (!to.ca_certificate.value_or("").empty())
+    return {"ca_certificate", "receiver_settings"};
   if (auto label = integration_setting(to); !label.empty())
     return {std::move(label), "integrations"};
   if (auto label = system_profile_setting(to); !label.empty())

@@ -49,7 +49,8 @@ returns int
 language plpgsql stable set search_path = postrider, pg_temp as $$
 begin
   return octet_length(concat(e.url, e.description, e.headers, e.auth,
-                             e.certificate, e.target, e.template))
+                             e.certificate, e.target, e.template,
+                             e.ca_certificate))
     + 128 * coalesce(length(e.template)
                      - length(translate(e.template, ',.[{', '')), 0)
     + (select coalesce(sum(octet_length(s.sealed)

@@ -111,7 +111,14 @@ create table postrider.endpoint (
   typed_extensions   boolean not null default false,
   -- From `settings_size_of`, through the trigger `endpoint_weigh`. Null if the
   -- settings have not been written since the column was added.
-  settings_size      int
+  settings_size      int,
+
+  -- An expression for the statuses that count as success besides 2xx.
+  success_statuses   text,
+  -- Failures before a request could be sent are retried too.
+  retry_any_error    boolean not null default false,
+  -- The authorities that its receiver's certificate is checked against, in PEM.
+  ca_certificate     text
 );
 alter table postrider.endpoint
   -- The rule of core/names.cpp.

@@ -6,7 +6,7 @@ create trigger endpoint_stamp before insert or update on postrider.endpoint
 -- the first size for a change.
 create trigger endpoint_weigh
   before insert or update of url, description, headers, auth, certificate,
-                             target, template
+                             target, template, ca_certificate
   on postrider.endpoint
   for each row execute function postrider.endpoint_weigh();
 
