@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/crypto/ca_bundle.hpp"
 #include "core/crypto/client_identity.hpp"
 #include "core/crypto/ed25519.hpp"
 #include "core/crypto/signature_scheme.hpp"
@@ -30,6 +31,7 @@ struct endpoint_extras {
   std::string authorization;           ///< the header's value; may be empty
   std::shared_ptr<const token_source> token;
   std::shared_ptr<const client_identity> identity;
+  std::shared_ptr<const ca_bundle> authorities;
 };
 
 } // namespace postrider

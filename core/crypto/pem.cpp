@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <ctime>
+#include <new>
 
 namespace postrider::pem {
 
@@ -91,6 +92,17 @@ std::vector<certificate_ptr> read_chain(std::string_view text) {
     chain.clear();
   ERR_clear_error();
   return chain;
+}
+
+std::string write_chain(const std::vector<certificate_ptr>& chain) {
+  const std::unique_ptr<BIO, decltype(&BIO_free_all)> output{
+      BIO_new(BIO_s_mem()), BIO_free_all};
+  for (const auto& certificate : chain)
+    if (!output || PEM_write_bio_X509(output.get(), certificate.get()) != 1)
+      throw std::bad_alloc{};
+  std::string text(BIO_ctrl_pending(output.get()), '\0');
+  BIO_read(output.get(), text.data(), static_cast<int>(text.size()));
+  return text;
 }
 
 key_ptr read_key(std::string_view text) {

@@ -23,6 +23,7 @@ using key_ptr = std::unique_ptr<evp_pkey_st, deleter>;
 
 /// Empty if there are no certificates or any is damaged.
 std::vector<certificate_ptr> read_chain(std::string_view text);
+std::string write_chain(const std::vector<certificate_ptr>& chain);
 /// Null if there is no unencrypted private key.
 key_ptr read_key(std::string_view text);
 
