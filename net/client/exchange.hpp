@@ -21,6 +21,8 @@ struct exchange {
   bool was_misdirected = false;
   /// It uses HTTP/1.1 only for its body's size; see pool_http2.cpp.
   bool diverted = false;
+  /// Its origin speaks HTTP/2, so header names are lower case in HTTP/1.1 too.
+  bool lower_case = false;
   int refusals = 0; ///< see `http2::max_refusals`
 
   exchange(http_request what, http_client::callback whom)
@@ -55,6 +57,13 @@ inline bool too_late(const http_request& request, steady::time_point at) {
 inline std::string_view identity_of(const http_request& whose) {
   return whose.extras && whose.extras->identity
              ? std::string_view{whose.extras->identity->id}
+             : std::string_view{};
+}
+
+/// Which CAs the request's connection trusts besides the node's; empty: none.
+inline std::string_view authorities_of(const http_request& whose) {
+  return whose.extras && whose.extras->authorities
+             ? std::string_view{whose.extras->authorities->id}
              : std::string_view{};
 }
 
