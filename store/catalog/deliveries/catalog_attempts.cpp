@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/accepted_statuses.hpp"
 #include "store/catalog/deliveries/deliveries.hpp"
 #include "store/catalog/deliveries/matching_days.hpp"
 #include "store/catalog/deliveries/operations.hpp"
@@ -71,7 +72,7 @@ class attempt_list {
 public:
   /// `endpoint` is the key of the filter's: the planner has to see the value,
   /// to know a busy one from a rare one.
-  attempt_list(const attempt_filter& filter,
+  attempt_list(const attempt_filter& filter, bool status_is_failure,
                const std::optional<std::int64_t>& endpoint,
                const std::optional<attempt_key>& before, int limit) {
     const bool loose = filter.tenant || filter.status || filter.error
@@ -109,8 +110,7 @@ public:
                   + packs::leading(packs::attempt_columns, "a", where,
                                    "at desc", looked);
     };
-    const bool failed = filter.error || filter.reason
-                        || (filter.status && filter.status->first >= 300);
+    const bool failed = filter.error || filter.reason || status_is_failure;
     if (failed && !filter.outcome)
       add("a.outcome <> 'succeeded'");
     else if (!filter.outcome && !endpoint)
@@ -177,7 +177,8 @@ private:
           bind(filter.status->first), bind(filter.status->last));
     if (filter.error)
       out += fmt::format(
-          "and postrider.failure(x.status, x.error, x.reason) = {} ",
+          "and postrider.failure(case when x.outcome <> 'succeeded' "
+          "then x.status end, x.error, x.reason) = {} ",
           bind(*filter.error));
     if (filter.reason)
       out += fmt::format("and x.reason = {} ", bind(*filter.reason));
@@ -305,6 +306,8 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
         return out;
       endpoint = found[0][0].as<std::int64_t>();
     }
+    const bool status_is_failure =
+        only_failures_have(work, filter.status, filter.tenant, filter.endpoint);
     out.next = before;
     auto window = attempt_windows(work, filter, before);
     for (;;) {
@@ -312,7 +315,7 @@ attempt_page list_attempts(catalog& db, const attempt_filter& filter,
                             ? attempt_days::of_events(work, {&*filter.event, 1})
                             : window.days();
       // One more than the page holds: whether there is a next one.
-      const attempt_list list{filter, endpoint, out.next,
+      const attempt_list list{filter, status_is_failure, endpoint, out.next,
                               most + 1 - static_cast<int>(out.rows.size())};
       for (const auto& row : list.run(work, days)) {
         if (std::ssize(out.rows) == most)

@@ -1,4 +1,5 @@
 #include "store/catalog/catalog_impl.hpp"
+#include "store/catalog/deliveries/accepted_statuses.hpp"
 #include "store/catalog/deliveries/delivery_query.hpp"
 #include "store/catalog/deliveries/delivery_rows.hpp"
 #include "store/catalog/deliveries/delivery_walk.hpp"
@@ -109,6 +110,8 @@ delivery_page list_deliveries(catalog& db, const delivery_filter& wanted,
   filter.large_tenant = filter.tenant && !filter.endpoint && !filter.event
                         && has_many_endpoints(db, *filter.tenant);
   auto out = db.state().link.run([&](transaction& work) {
+    filter.status_is_failure =
+        only_failures_have(work, filter.status, filter.tenant, filter.endpoint);
     auto found = needs_walk(filter) ? walk_deliveries(work, filter, where)
                                     : read_page(work, filter, where);
     describe_attempts(work, found.rows);

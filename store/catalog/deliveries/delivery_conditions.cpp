@@ -95,7 +95,7 @@ std::string delivery_query::of_ended(const delivery_filter& filter) {
   // What did not succeed is rare and has an index of its own.
   if (filter.state == delivery_state::failed
       || filter.state == delivery_state::cancelled || filter.error
-      || (filter.status && filter.status->first >= 300))
+      || filter.status_is_failure)
     out += " and d.outcome <> 'succeeded'";
   return out;
 }

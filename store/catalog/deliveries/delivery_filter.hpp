@@ -32,6 +32,8 @@ struct delivery_filter {
   /// Set by `list_deliveries`: the tenant has too many endpoints to read each
   /// one's index, so its deliveries are picked from those of all tenants.
   bool large_tenant = false;
+  /// Set by `list_deliveries`: no success has the `status`.
+  bool status_is_failure = false;
   /// Instead of a `state`: queued, retrying or held.
   bool only_open = false;
 

@@ -82,7 +82,7 @@ bool may_be_packed(const delivery_filter& filter) {
              == delivery_state::succeeded
          && !filter.error && !filter.dead.error && !filter.dead.reason
          && filter.attempts.value_or(0) <= 1
-         && (!filter.status || filter.status->first < 300);
+         && !filter.status_is_failure;
 }
 
 bool names_endpoints(const std::string& scope) {

@@ -3,6 +3,7 @@
 #include "core/endpoint_field_table.hpp"
 #include "core/filter/filter.hpp"
 #include "core/retry/retry.hpp"
+#include "core/retry/retry_statuses.hpp"
 #include "store/catalog/older_node.hpp"
 #include "store/pg/header_json.hpp"
 #include "store/pg/member_json.hpp"
@@ -29,6 +30,18 @@ std::string max_age_of(const std::string& retry) {
   // Before PostgreSQL 15, each unit of an interval has 32 bits.
   return fmt::format("{} minutes {} milliseconds", age.count() / 60'000,
                      age.count() % 60'000);
+}
+
+/// The statuses other than 2xx, as an `int4multirange`.
+std::string accepted_ranges(const std::string& success_statuses) {
+  const auto parsed = parse_success_statuses(success_statuses);
+  if (const auto* why = std::get_if<std::string>(&parsed))
+    throw error{error::kind::conflict, "success_statuses: " + *why};
+  std::string ranges;
+  for (int status = 300; status <= 599; ++status)
+    if (std::get<status_set>(parsed).has(status))
+      ranges += fmt::format("{0}[{1},{1}]", ranges.empty() ? "" : ",", status);
+  return "{" + ranges + "}";
 }
 
 } // namespace
@@ -62,6 +75,8 @@ column_values stored_columns(const sealing_place& at, endpoint_fields fields) {
   add_or_null("profile_fields", fields.profile_fields);
   if (fields.retry)
     out["max_age"] = max_age_of(*fields.retry);
+  if (!fields.success_statuses.value_or("").empty())
+    out["accepted_statuses"] = accepted_ranges(*fields.success_statuses);
   if (fields.headers)
     out["headers"] = format_headers(seal_headers(at, *fields.headers));
   if (const auto& auth = fields.auth) {

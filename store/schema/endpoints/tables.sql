@@ -117,8 +117,11 @@ create table postrider.endpoint (
   success_statuses   text,
   -- Failures before a request could be sent are retried too.
   retry_any_error    boolean not null default false,
-  -- The authorities that its receiver's certificate is checked against, in PEM.
-  ca_certificate     text
+  -- Certificate authorities that it trusts besides the node's, in PEM.
+  ca_certificate     text,
+  -- The statuses from 300 on that `success_statuses` has ever had; see
+  -- `only_failures_have`. `endpoint_stamp` keeps the earlier ones.
+  accepted_statuses  int4multirange
 );
 alter table postrider.endpoint
   -- The rule of core/names.cpp.
@@ -153,6 +156,9 @@ create index endpoint_draining on postrider.endpoint (draining_since)
   where draining_since is not null and deleted_at is null;
 -- The list of all tenants' endpoints.
 create index endpoint_live on postrider.endpoint (id) where deleted_at is null;
+-- For lists that filter by status.
+create index endpoint_accepted on postrider.endpoint
+  using gist (accepted_statuses) where accepted_statuses is not null;
 -- For retention.
 create index endpoint_deleted on postrider.endpoint (deleted_at)
   where deleted_at is not null;

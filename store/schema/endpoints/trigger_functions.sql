@@ -9,6 +9,11 @@ begin
           or old.group_id is not null and new.group_id is null) then
     new.filter_cost := '{}';
   end if;
+  -- Its history still has successes with these statuses.
+  if old.accepted_statuses is not null then
+    new.accepted_statuses :=
+      old.accepted_statuses + coalesce(new.accepted_statuses, '{}');
+  end if;
   -- Compiling the same filter again is no change to the endpoint. `*=` compares
   -- the rows' bytes, since jsonpath has no equality operator.
   if tg_op = 'UPDATE' and new.filter_cost <> old.filter_cost then
