@@ -36,7 +36,7 @@ constexpr auto dsn_advice_table = std::to_array<dsn_advice>({
     {"user", "set `auth`, or write user:password@"},
     {"login", "set `auth`, or write user:password@"},
     {"password", "set `auth`, or write user:password@"},
-    {"cacert", "remove it, and set http.ca_file for a private CA"},
+    {"cacert", "remove it, and set `ca_certificate` or http.ca_file for a private CA"},
     {"cert", "set `client_certificate`"},
     {"key", "set `client_certificate`"},
     {"sasl_method", "without `auth`, `client_certificate` is the login"},

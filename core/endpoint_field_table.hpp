@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/crypto/ca_bundle.hpp"
 #include "core/endpoint_fields.hpp"
 #include "core/health/health.hpp"
 
@@ -259,10 +260,10 @@ void for_each_endpoint_field(auto row, auto&&... structs) {
       structs.retry_any_error...);
   row({.name = "ca_certificate",
        .option = "--ca-certificate",
-       .help = "PEM certificates of the authorities to trust for this endpoint",
-       .max = 16'384,
+       .help = "Certificate authorities to trust for this endpoint, in PEM",
+       .max = ca_bundle::max_input_size,
        .kind = text_kind::certificates,
-       .null_if = "the node's authorities are trusted"},
+       .null_if = "only the node's certificate authorities are trusted"},
       structs.ca_certificate...);
 }
 

@@ -32,6 +32,8 @@ std::size_t settings_bytes(const endpoint& one) {
     bytes += secret.size();
   if (one.extras && one.extras->identity)
     bytes += one.extras->identity->certificate.size();
+  if (one.extras && one.extras->authorities)
+    bytes += one.extras->authorities->pem.size();
   if (const auto* compiled = one.compiled_template.get()) {
     for (const auto& field : compiled->headers)
       bytes += compiled_bytes(field);

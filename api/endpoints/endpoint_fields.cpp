@@ -11,6 +11,7 @@
 #include "api/endpoints/url_body.hpp"
 #include "config/nearest.hpp"
 #include "core/ascii.hpp"
+#include "core/crypto/ca_bundle.hpp"
 #include "core/crypto/signature_scheme.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/ordering/ordering_key.hpp"
@@ -66,6 +67,20 @@ void check_choice(object_reader& body, const endpoint_field& field,
                 : "must be " + list);
 }
 
+/// Returns only the certificates, in canonical form.
+std::optional<std::string> read_authorities(object_reader& body,
+                                            std::string_view name,
+                                            std::size_t max_length) {
+  const auto text = body.text(name, max_length);
+  if (!text)
+    return std::nullopt;
+  auto read = read_ca_bundle(*text, "");
+  if (auto* bundle = std::get_if<ca_bundle>(&read))
+    return std::move(bundle->pem);
+  body.fail(name, "bad_certificate", std::get<std::string>(read));
+  return std::nullopt;
+}
+
 std::optional<std::string> read_text_field(object_reader& body,
                                            const endpoint_field& field,
                                            faults& found,
@@ -93,6 +108,8 @@ std::optional<std::string> read_text_field(object_reader& body,
   }
   if (field.kind == text_kind::request_template)
     return read_template(body, found);
+  if (field.kind == text_kind::certificates)
+    return read_authorities(body, field.name, max_length);
   if (field.kind == text_kind::plain)
     return body.free_text(field.name, max_length);
   auto text = field.kind == text_kind::statuses

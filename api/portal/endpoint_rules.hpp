@@ -15,7 +15,8 @@ namespace postrider::api {
 /// default.
 inline constexpr auto portal_endpoint_fields = std::to_array<std::string_view>(
     {"url", "description", "types", "filter", "headers", "auth",
-     "client_certificate", "format", "signature", "secret"});
+     "client_certificate", "format", "signature", "secret", "success_statuses",
+     "ca_certificate"});
 
 /// What the default profile gives to the fields that a portal token may set,
 /// except `headers`, which are added to the token's own.

@@ -109,6 +109,8 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
                  ? ""
                  : "must be endpoint, event, header:NAME or json:/POINTER";
     });
+  if (field.kind == text_kind::certificates)
+    return option->type_name("FILE");
   return option->type_name(field.kind == text_kind::url ? "URL" : "TEXT");
 }
 
@@ -151,6 +153,9 @@ void write_option(api::json_writer& out, const endpoint_field& field,
     out.key(field.name).null();
   } else if (field.is_object() && given.option->count() > 0) {
     out.key(field.name).raw(json_option(std::string{field.option}, given.text));
+  } else if (field.kind == text_kind::certificates && !given.text.empty()) {
+    out.key(field.name)
+        .string(read_option_file(std::string{field.option}, given.text));
   } else if (std::is_arithmetic_v<T>) {
     write_number_or_none(out, field.name, given.text);
   } else if (std::is_same_v<T, std::string> && field.kind == text_kind::plain

@@ -63,7 +63,7 @@ constexpr hosted_setting hosted_settings[] = {
      "OAuth: Svix hides the credentials, so set auth"},
     {"/mtls-config", "enabled",
      "mutual TLS: Svix hides the key, so set client_certificate"},
-    {"/ca", "cert", "custom CA: add it to http.ca_file"}};
+    {"/ca", "cert", "custom CA: set ca_certificate"}};
 
 /// Rejects the entry if the response failed.
 std::string body_or_reject(svix_response response, std::string_view route,

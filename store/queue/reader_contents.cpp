@@ -153,6 +153,7 @@ std::vector<endpoint_ptr> gather(const pg::rows& from, const secret_box* box) {
         secrets.add(from.bytes(row, kind_column),
                     from.bytes(row, sealed_column), read_time_left(from, row));
     secrets.use_template(values.request_template);
+    secrets.trust(values.ca_certificate);
     secrets.finish(values.signature, from.bytes(first, certificate_column));
     out.push_back(secrets.of());
   }

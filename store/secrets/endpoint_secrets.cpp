@@ -151,6 +151,15 @@ void endpoint_secrets::use_template(std::string_view stored) {
   of_->compiled_template = std::move(compiled);
 }
 
+void endpoint_secrets::trust(std::string_view authorities) {
+  if (authorities.empty())
+    return;
+  if (!extras_)
+    extras_ = std::make_shared<endpoint_extras>();
+  extras_->authorities = std::make_shared<const ca_bundle>(
+      stored_ca_bundle(authorities, of_->tenant));
+}
+
 bool endpoint_secrets::choose(std::string_view signature) {
   auto read = parse_signature_scheme(signature);
   auto* scheme = std::get_if<signature_scheme>(&read);

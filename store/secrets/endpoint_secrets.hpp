@@ -26,6 +26,8 @@ public:
            std::optional<std::chrono::milliseconds> left);
   /// Compiles the column `template` with its credentials, after every `add`.
   void use_template(std::string_view stored);
+  /// Takes the column `ca_certificate`.
+  void trust(std::string_view authorities);
   /// `signature` and `certificate` as the endpoint's columns have them.
   void finish(std::string_view signature, std::string_view certificate);
 

@@ -1,5 +1,7 @@
 #include "store/catalog/access/audit_values.hpp"
 
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 #include "core/destination.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/http/header_names.hpp"
@@ -36,6 +38,11 @@ json number_or_null(const std::optional<Number>& number) {
 value url_value(const std::string& text) {
   const auto origin = origin_of(text);
   return {text, origin.empty() ? "…" : origin + "/…"};
+}
+
+/// PEM takes kilobytes, and a reader could not tell two apart.
+value digest_value(const std::string& pem) {
+  return {pem, pem.empty() ? "" : "sha256:" + encode_hex(sha256(pem))};
 }
 
 value headers_value(const std::vector<header>& headers) {
@@ -80,6 +87,7 @@ template <class T>
 value audit_value(const endpoint_field& field, const T& stored) {
   if constexpr (std::is_same_v<T, std::string>)
     return field.kind == text_kind::url ? url_value(stored)
+           : field.kind == text_kind::certificates ? digest_value(stored)
            : field.is_object() && !stored.empty()
                ? plain(json::parse(stored, nullptr, false))
                : plain(stored);

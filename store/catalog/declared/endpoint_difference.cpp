@@ -85,6 +85,8 @@ void compare_value(std::vector<field_change>& changes,
         return changes.push_back(url_change(before, after));
       if (field.kind == text_kind::request_template)
         return compare_hidden(changes, field.name, before, after);
+      if (field.kind == text_kind::certificates)
+        return compare_hidden(changes, field.name, before, after, "(PEM)");
     }
     compare_field(changes, field.name, field_json(field, before),
                   field_json(field, after));
