@@ -1,6 +1,11 @@
+#include "core/crypto/base64.hpp"
+#include "core/crypto/signature.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "tests/api/catalog_fixture.hpp"
+#include "tests/support/certificates.hpp"
 
+#include <fstream>
+#include <iterator>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,6 +41,15 @@ field_case text_case(const endpoint_field& field, const std::string& initial) {
     syntax("5s 1m", "bad_retry");
   if (field.kind == text_kind::statuses)
     syntax("408,500-599", "bad_statuses");
+  if (field.kind == text_kind::success_statuses)
+    syntax("2xx,302", "bad_statuses");
+  if (field.kind == text_kind::certificates) {
+    const testing::certificates authority;
+    std::ifstream file{authority.ca_file()};
+    const std::string pem{std::istreambuf_iterator<char>{file}, {}};
+    syntax(pem, "bad_certificate");
+    out.audited = "sha256:" + encode_hex(sha256(pem));
+  }
   if (field.kind == text_kind::signature)
     syntax("v1 v1a", "bad_signature");
   if (field.kind == text_kind::ordering_key)

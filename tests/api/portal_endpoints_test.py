@@ -19,7 +19,7 @@ CLOSED = {
     "order_group": ("a", "b"), "profile": ("shop", "relay"),
     "health_policy": ("shop", "default"), "commit_order": (True, False),
     "stream_sequence": (True, False), "http2": (False, True),
-    "method": ("PUT", "PATCH"),
+    "method": ("PUT", "PATCH"), "retry_any_error": (True, False),
     "template": ({"body": {"a": "${type}"}}, {"body": {"b": 1}})}
 CERTIFICATE = {"certificate": TLS_CERT.read_text(), "key": TLS_KEY.read_text()}
 
@@ -34,7 +34,9 @@ class Fields(PortalCase):
     def test_offered_fields_can_be_set(self):
         fields = {"description": "mine", "types": ["a.*"], "format": "envelope",
                   "filter": {"type": ["a.b"]}, "headers": {"X-A": "1"},
-                  "signature": "v1 v1a", "url": self.origin + "/mine"}
+                  "signature": "v1 v1a", "url": self.origin + "/mine",
+                  "success_statuses": "302",
+                  "ca_certificate": TLS_CERT.read_text()}
         created = self.allowed("POST", "/v1/endpoints", self.draft(
             **fields, secret="whsec_" + "A" * 32,
             client_certificate=CERTIFICATE,

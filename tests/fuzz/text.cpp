@@ -44,6 +44,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
         always(*wait >= 0ms && *wait <= 60 * 24h, "a wait in bounds");
   }
   parse_retry_statuses(text);
+  const auto accepted = parse_success_statuses(text);
+  if (const auto* set = std::get_if<status_set>(&accepted))
+    always(set->has(200) && set->has(299) && !set->has(199), "2xx succeeds");
   if (const auto lifetime = parse_payload_lifetime(text))
     always(parse_payload_lifetime(payload_lifetime_text(*lifetime)) == lifetime,
            "a payload lifetime reads back");

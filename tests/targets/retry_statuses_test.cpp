@@ -188,5 +188,33 @@ RC_GTEST_PROP(RetryStatuses, HoldsOnlyWhatWasWritten, ()) {
   }
 }
 
+TEST(SuccessStatuses, RefusesWhatItCannotMean) {
+  for (const auto& [text, cause] :
+       {std::pair{"!204", "always counts as success"},
+        {"2xx,!299-302", "always counts as success"},
+        {"3xx,!-301", "always counts as success"},
+        {"101", "is not within 200 to 599"},
+        {"302,", "is empty; example: 2xx,302"}}) {
+    const auto parsed = parse_success_statuses(text);
+    ASSERT_TRUE(std::holds_alternative<std::string>(parsed)) << text;
+    EXPECT_NE(std::get<std::string>(parsed).find(cause), std::string::npos)
+        << text;
+  }
+}
+
+RC_GTEST_PROP(SuccessStatuses, HoldsEvery2xxAndWhatWasWritten, ()) {
+  const auto first = *rc::gen::inRange(200, 600);
+  const auto last = *rc::gen::inRange(first, 600);
+  const auto excluded = *rc::gen::inRange(300, 600);
+  const auto parsed = parse_success_statuses("!" + std::to_string(excluded)
+                                             + " , " + std::to_string(first)
+                                             + "-" + std::to_string(last));
+  for (int status = 100; status <= 599; ++status)
+    RC_ASSERT(
+        std::get<status_set>(parsed).has(status)
+        == (status / 100 == 2
+            || (first <= status && status <= last && status != excluded)));
+}
+
 } // namespace
 } // namespace postrider

@@ -86,7 +86,7 @@ members members_of(const tenant_row& row) {
 template <class T>
 value audit_value(const endpoint_field& field, const T& stored) {
   if constexpr (std::is_same_v<T, std::string>)
-    return field.kind == text_kind::url ? url_value(stored)
+    return field.kind == text_kind::url            ? url_value(stored)
            : field.kind == text_kind::certificates ? digest_value(stored)
            : field.is_object() && !stored.empty()
                ? plain(json::parse(stored, nullptr, false))

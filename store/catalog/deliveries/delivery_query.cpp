@@ -81,8 +81,7 @@ bool may_be_packed(const delivery_filter& filter) {
   return filter.state.value_or(delivery_state::succeeded)
              == delivery_state::succeeded
          && !filter.error && !filter.dead.error && !filter.dead.reason
-         && filter.attempts.value_or(0) <= 1
-         && !filter.status_is_failure;
+         && filter.attempts.value_or(0) <= 1 && !filter.status_is_failure;
 }
 
 bool names_endpoints(const std::string& scope) {
