@@ -13,8 +13,8 @@ namespace postrider::net::client {
 
 void dial::begin_tls() {
   auto tls = tools_.settings->tls.connect(
-      where_, result_.link->socket().native_handle(), peer_,
-      as_ ? as_->identity : nullptr, may_resume_);
+      where_, result_.link->socket().native_handle(), peer_, as_.get(),
+      may_resume_);
   if (!tls)
     return fail(attempt_error::local_resources, "TLS setup failed");
   offered_session_ = offered_session(tls.get());
@@ -55,6 +55,7 @@ void dial::compute_step() noexcept {
       step_.fault = step_.link->fault();
   } catch (const std::bad_alloc&) {
     step_.state = transport::state::failed;
+    step_.fault.what = "out of memory"; // fits without an allocation
   }
 }
 
@@ -84,6 +85,8 @@ void dial::step_computed() {
     (result_.link->resumed() ? tools_.meters.tls_resumed
                              : tools_.meters.tls_full)
         .add();
+    if (!result_.link->allow_late_authentication(tools_.workers, peer_.tenant))
+      return fail(attempt_error::local_resources, "TLS setup failed");
     return finish();
   case transport::state::want_read:
     return wait_for(tcp_socket::wait_read);
@@ -130,6 +133,7 @@ void dial::fell_back(dial_result result) {
   result.link->suspend_resumption();
   excused_ = std::max(excused_, excused);
   result_.link.emplace(std::move(*result.link));
+  result_.path = result.path;
   result_.tls = std::chrono::duration_cast<std::chrono::milliseconds>(
       steady::now() - lap_from_);
   finish();

@@ -1,5 +1,6 @@
 #include "net/client/transport.hpp"
 
+#include "net/client/tls/late_authentication.hpp"
 #include "net/client/tls/tls_state.hpp"
 
 #include <openssl/err.h>
@@ -46,6 +47,9 @@ transport::outcome transport::of_tls(int result) {
     return {state::want_read};
   case SSL_ERROR_WANT_WRITE:
     return {state::want_write};
+  case SSL_ERROR_WANT_X509_LOOKUP:
+    late_->answer(tls_.get());
+    return {answering() ? state::want_read : state::failed};
   case SSL_ERROR_ZERO_RETURN:
     return {state::end};
   default:
@@ -78,12 +82,50 @@ void transport::suspend_resumption() {
     resumption->suspend();
 }
 
+bool transport::allow_late_authentication(tenant_workers& workers,
+                                          const std::string& tenant) {
+  if (!state_of(tls_.get()).offered_late_authentication
+      || SSL_version(tls_.get()) < TLS1_3_VERSION || negotiated("h2"))
+    return true;
+  late_ = std::make_shared<late_authentication>(socket_.get_executor(), workers,
+                                                tenant, handle_);
+  return late_->attach(tls_.get());
+}
+
+void transport::on_late_answer(std::function<void()> resume) {
+  if (late_)
+    late_->on_answered(std::move(resume));
+}
+
+bool transport::answering() const {
+  return late_ && late_->answering();
+}
+
+tls_fault transport::fault() const {
+  return late_ && late_->fault() ? *late_->fault() : explain_tls(tls_.get());
+}
+
+std::optional<tls_fault> transport::refusal() const {
+  if (!tls_ || answering())
+    return std::nullopt;
+  auto why = fault();
+  if (why.alert || why.declined)
+    return why;
+  return std::nullopt;
+}
+
 bool transport::drained() const {
-  return tls_ && state_of(tls_.get()).socket_empty
+  return tls_ && !answering() && state_of(tls_.get()).socket_empty
          && SSL_has_pending(tls_.get()) == 0;
 }
 
 transport::outcome transport::read(char* into, std::size_t room) {
+  if (answering())
+    return {state::want_read};
+  if (late_ && late_->fault())
+    return {state::failed};
+  if (late_)
+    late_->flush(); // if the socket is broken, reading will tell
   if (tls_) {
     clear_tls_errors();
     const auto most = std::min<std::size_t>(room, 1 << 20);
@@ -105,15 +147,35 @@ transport::outcome transport::read(char* into, std::size_t room) {
   }
 }
 
-transport::outcome transport::write(std::string_view head,
-                                    std::string_view body) {
-  if (tls_) {
+transport::outcome transport::write_tls(std::string_view bytes) {
+  if (answering())
+    return {state::want_write};
+  if (late_ && late_->fault())
+    return {state::failed};
+  if (unflushed_ == 0) {
     clear_tls_errors();
     allow_another_ticket(state_of(tls_.get()));
-    const auto next = head.empty() ? body : head;
-    const auto most = std::min<std::size_t>(next.size(), 1 << 20);
-    return of_tls(SSL_write(tls_.get(), next.data(), static_cast<int>(most)));
+    const auto most = std::min<std::size_t>(bytes.size(), 1 << 20);
+    const auto wrote =
+        of_tls(SSL_write(tls_.get(), bytes.data(), static_cast<int>(most)));
+    if (!late_ || wrote.what != state::done)
+      return wrote;
+    unflushed_ = wrote.bytes;
   }
+  switch (late_->flush()) {
+  case late_authentication::output::sent:
+    return {state::done, std::exchange(unflushed_, 0)};
+  case late_authentication::output::blocked:
+    return {state::want_write};
+  default:
+    return {state::failed};
+  }
+}
+
+transport::outcome transport::write(std::string_view head,
+                                    std::string_view body) {
+  if (tls_)
+    return write_tls(head.empty() ? body : head);
   iovec slices[]{slice(head), slice(body)};
   msghdr message{};
   message.msg_iov = slices;
@@ -142,6 +204,8 @@ void transport::discard_unsent() {
 void transport::close() {
   if (handle_ < 0)
     return;
+  if (answering())
+    late_->abandon(std::move(tls_));
   if (tls_ && SSL_is_init_finished(tls_.get())) {
     clear_tls_errors();
     // A ticket may have arrived behind the response.
@@ -150,8 +214,11 @@ void transport::close() {
                        && SSL_version(tls_.get()) >= TLS1_3_VERSION)
       SSL_peek(tls_.get(), &next, 1);
     SSL_shutdown(tls_.get());
+    if (late_)
+      late_->flush();
   }
   tls_.reset();
+  late_.reset();
   boost::system::error_code ignored;
   if (socket_.is_open())
     socket_.close(ignored);

@@ -5,10 +5,20 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
 #include <string_view>
 #include <utility>
 
+namespace postrider {
+class tenant_workers;
+} // namespace postrider
+
 namespace postrider::net::client {
+
+class late_authentication;
 
 using tcp_socket =
     boost::asio::basic_stream_socket<boost::asio::ip::tcp,
@@ -36,6 +46,7 @@ public:
   transport(transport&& other) noexcept
       : socket_{std::move(other.socket_)},
         handle_{std::exchange(other.handle_, -1)},
+        late_{std::move(other.late_)},
         tls_{std::move(other.tls_)} {}
   ~transport();
 
@@ -51,8 +62,18 @@ public:
   bool resumed() const;
   /// For a while, connections like this one offer no session.
   void suspend_resumption();
+  /// After the handshake: answers certificate requests from now on, where the
+  /// protocols allow them. False when out of memory.
+  bool allow_late_authentication(tenant_workers& workers,
+                                 const std::string& tenant);
+  /// While such an answer is computed, `read` and `write` wait. No readiness
+  /// edge marks the end of that, so `resume` is called on the loop.
+  void on_late_answer(std::function<void()> resume);
   /// Why TLS `failed`, asked right after it did.
-  tls_fault fault() const { return explain_tls(tls_.get()); }
+  tls_fault fault() const;
+  /// Right after a `read` or a wait has ended without data: the fault, if one
+  /// side has refused the other after the handshake.
+  std::optional<tls_fault> refusal() const;
 
   outcome read(char* into, std::size_t room);
   /// Under TLS: the last `read` emptied the socket and OpenSSL's buffer, so
@@ -72,9 +93,13 @@ public:
 
 private:
   outcome of_tls(int result);
+  bool answering() const;
+  outcome write_tls(std::string_view bytes);
 
   tcp_socket socket_; ///< not open when it was taken over
   int handle_;        ///< -1: closed
+  std::shared_ptr<late_authentication> late_; ///< mostly null
+  std::size_t unflushed_ = 0; ///< of a `write` whose record `late_` still has
   ssl_ptr tls_;
 };
 

@@ -38,6 +38,8 @@ public:
     std::function<void(SSL_CTX*)> configure = {};
     /// How many requests first get a ticket and 204 on the same connection.
     int kept_alive = 0;
+    /// Replaces everything after the handshake.
+    std::function<void(SSL*)> converse = {};
   };
 
   resuming_server(const certificate_files& files, options how)
@@ -126,7 +128,11 @@ private:
     const auto reads_request = [&] {
       return SSL_read(tls, request.data(), request.size()) > 0;
     };
-    if (SSL_accept(tls) != 1 || !reads_request())
+    if (SSL_accept(tls) != 1)
+      return;
+    if (how_.converse)
+      return how_.converse(tls);
+    if (!reads_request())
       return;
     for (int left = how_.kept_alive; left > 0; --left) {
       const std::string_view kept = "HTTP/1.1 204 No Content\r\n\r\n";

@@ -104,8 +104,8 @@ std::chrono::seconds token_lifetime(std::string_view expires_in) {
 
 } // namespace
 
-http_request token_question(const token_source& of,
-                            std::string_view user_agent) {
+http_request token_question(const token_source& of, std::string_view user_agent,
+                            std::shared_ptr<const ca_bundle> authorities) {
   std::string form = "grant_type=client_credentials";
   const auto add = [&](std::string_view name, const std::string& value) {
     if (!value.empty())
@@ -116,6 +116,11 @@ http_request token_question(const token_source& of,
   add("audience", of.audience);
   http_request out;
   out.target = of.server;
+  if (authorities) {
+    auto extras = std::make_shared<endpoint_extras>();
+    extras->authorities = std::move(authorities);
+    out.extras = std::move(extras);
+  }
   out.headers.add("content-type", "application/x-www-form-urlencoded");
   out.headers.add("accept", "application/json");
   if (!user_agent.empty())

@@ -11,8 +11,8 @@
 namespace postrider::net::client {
 
 /// The question for a token by client credentials (RFC 6749 section 4.4).
-http_request token_question(const token_source& of,
-                            std::string_view user_agent);
+http_request token_question(const token_source& of, std::string_view user_agent,
+                            std::shared_ptr<const ca_bundle> authorities = {});
 
 struct access_token {
   std::string text;

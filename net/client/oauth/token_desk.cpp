@@ -20,6 +20,11 @@ constexpr std::chrono::seconds after_failure{5};
 // So that a token does not expire on its way; half the life of a short one.
 constexpr std::chrono::seconds before_expiry{30};
 
+/// A token is only as trustworthy as the connection that fetched it.
+std::string token_key(const http_request& whose) {
+  return std::string{whose.extras->token->id}.append(authorities_of(whose));
+}
+
 void fail(exchange_ptr work, const std::string& why) {
   settle(std::move(work), attempt_error::token_failure, why);
 }
@@ -30,8 +35,7 @@ void token_desk::submit(exchange_ptr work) {
   if (stopped_)
     return requests_.submit(std::move(work));
   make_room();
-  const auto& of = *work->request.extras->token;
-  auto& from = sources_[of.id];
+  auto& from = sources_[token_key(work->request)];
   const auto now = steady::now();
   if (!from.token.empty() && now < from.until)
     return send_kept(std::move(work), from.token);
@@ -47,17 +51,20 @@ void token_desk::submit(exchange_ptr work) {
 
 void token_desk::ask(const http_request& waiting) {
   const auto of = waiting.extras->token;
-  auto question = token_question(*of, waiting.headers.find("user-agent"));
+  auto question = token_question(*of, waiting.headers.find("user-agent"),
+                                 waiting.extras->authorities);
   question.tenant = waiting.tenant;
   requests_.submit(std::make_unique<exchange>(
       std::move(question),
-      [this, of](const attempt_result& result) { answered(*of, result); }));
+      [this, of, key = token_key(waiting)](const attempt_result& result) {
+        answered(key, *of, result);
+      }));
 }
 
 /// Called by the pool in the midst of its own work: nothing is begun here.
-void token_desk::answered(const token_source& of,
+void token_desk::answered(const std::string& key, const token_source& of,
                           const attempt_result& result) {
-  auto& from = sources_[of.id];
+  auto& from = sources_[key];
   const auto now = steady::now();
   from.asking = false;
   auto read = read_token(result, of);
@@ -70,7 +77,7 @@ void token_desk::answered(const token_source& of,
     from.until = now + token.lasts - std::min(before_expiry, token.lasts / 2);
     from.token = std::move(token.text);
   }
-  boost::asio::post(io_, [this, id = of.id] { serve(id); });
+  boost::asio::post(io_, [this, key] { serve(key); });
 }
 
 void token_desk::serve(const std::string& id) {
@@ -112,7 +119,7 @@ void token_desk::send_kept(exchange_ptr work, const std::string& token) {
 /// The receiver knows the token no more: it may have been revoked.
 void token_desk::refused(const std::string& token, http_request again,
                          http_client::callback done) {
-  auto& from = sources_[again.extras->token->id];
+  auto& from = sources_[token_key(again)];
   if (from.token == token)
     from.token.clear();
   auto work = std::make_unique<exchange>(std::move(again), std::move(done));

@@ -41,7 +41,8 @@ private:
   };
 
   void ask(const http_request& waiting);
-  void answered(const token_source& of, const attempt_result& result);
+  void answered(const std::string& key, const token_source& of,
+                const attempt_result& result);
   void serve(const std::string& id);
   void send(exchange_ptr work, const std::string& token);
   void send_kept(exchange_ptr work, const std::string& token);
@@ -51,7 +52,7 @@ private:
 
   boost::asio::io_context& io_;
   pool& requests_;
-  std::unordered_map<std::string, source> sources_; ///< by `token_source::id`
+  std::unordered_map<std::string, source> sources_; ///< by `token_key`
   bool stopped_ = false;
 };
 

@@ -1,7 +1,9 @@
 #include "net/client/tls/tls.hpp"
 
+#include "core/endpoint_extras.hpp"
 #include "core/http/address.hpp"
 #include "core/text/input_file.hpp"
+#include "net/client/tls/endpoint_trust.hpp"
 #include "net/client/tls/tls_groups.hpp"
 #include "net/client/tls/tls_state.hpp"
 
@@ -95,9 +97,29 @@ bool show_identity(ssl_st* tls, const client_identity& who) {
 // Decoding a private key costs more than a resumed handshake, which needs none.
 int on_certificate_request(SSL* tls, void*) noexcept {
   auto& state = state_of(tls);
-  state.identity_unusable =
-      state.identity && !show_identity(tls, *state.identity);
+  if (state.established && state.late_request == late_request_rule::suspend)
+    return -1;
+  if (state.established && state.late_request == late_request_rule::refuse) {
+    state.refused_late_request = true;
+    return 0;
+  }
+  if (state.identity && SSL_get_certificate(tls) == nullptr)
+    state.identity_unusable = !show_identity(tls, *state.identity);
   return state.identity_unusable ? 0 : 1;
+}
+
+int on_server_chain(X509_STORE_CTX* check, void*) noexcept {
+  const auto* tls = static_cast<const SSL*>(
+      X509_STORE_CTX_get_ex_data(check, SSL_get_ex_data_X509_STORE_CTX_idx()));
+  const auto& own = state_of(tls).authorities;
+  try {
+    const bool trusted = own ? verify_with_endpoint_trust(check, *own)
+                             : X509_verify_cert(check) == 1;
+    return trusted ? 1 : 0;
+  } catch (const std::bad_alloc&) {
+    X509_STORE_CTX_set_error(check, X509_V_ERR_OUT_OF_MEM);
+    return 0;
+  }
 }
 
 int on_new_session(SSL* tls, SSL_SESSION* session) noexcept {
@@ -114,8 +136,10 @@ int on_new_session(SSL* tls, SSL_SESSION* session) noexcept {
 // does not return while they keep coming. Each takes two or three steps.
 constexpr int max_late_steps = 256;
 
-void on_protocol_step(const SSL* tls, int where, int) noexcept {
+void on_protocol_step(const SSL* tls, int where, int alert) noexcept {
   auto& state = state_of(tls);
+  if (where == SSL_CB_WRITE_ALERT && (alert & 0xff) == SSL_AD_NO_RENEGOTIATION)
+    state.refused_renegotiation = true;
   if (state.established)
     ++state.late_steps;
   else
@@ -136,10 +160,12 @@ long on_socket_call(BIO* socket, int call, const char*, std::size_t wanted, int,
 }
 
 std::string session_key(const url& where, const std::string& tenant,
-                        const client_identity* identity) {
-  // Only the last part can contain a NUL.
+                        const tls_state& of) {
+  const std::string ca = of.authorities ? of.authorities->id : "";
+  // Only the ids can contain a NUL.
   return where.host + '\0' + std::to_string(where.port) + '\0' + tenant + '\0'
-         + (identity ? identity->id : "");
+         + std::to_string(ca.size()) + '\0' + ca
+         + (of.identity ? of.identity->id : "");
 }
 
 } // namespace
@@ -162,6 +188,7 @@ tls_context::tls_context(const std::string& ca_file)
   SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
   SSL_CTX_set_security_level(context, 2);
   SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
+  SSL_CTX_set_cert_verify_callback(context, on_server_chain, nullptr);
   prefer_fast_group(context);
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_CLIENT
                                               | SSL_SESS_CACHE_NO_INTERNAL);
@@ -187,8 +214,7 @@ tls_context::tls_context(const std::string& ca_file)
 }
 
 ssl_ptr tls_context::connect(const url& where, int socket,
-                             const dial_peer& peer,
-                             std::shared_ptr<const client_identity> identity,
+                             const dial_peer& peer, const endpoint_extras* as,
                              bool may_resume) const {
   ssl_ptr tls{SSL_new(context_.get())};
   auto owned = std::make_unique<tls_state>();
@@ -200,11 +226,19 @@ ssl_ptr tls_context::connect(const url& where, int socket,
     return nullptr;
   BIO_set_callback_ex(SSL_get_rbio(tls.get()), on_socket_call);
   BIO_set_callback_arg(SSL_get_rbio(tls.get()), reinterpret_cast<char*>(state));
-  state->identity = std::move(identity);
+  if (as != nullptr) {
+    state->identity = as->identity;
+    state->authorities = as->authorities;
+  }
+  state->for_endpoint = !peer.tenant.empty();
+  // RFC 8740 allows the offer beside h2: the server may select HTTP/1.1.
+  state->offered_late_authentication = state->identity && !where.broker;
+  if (state->offered_late_authentication)
+    SSL_set_post_handshake_auth(tls.get(), 1);
   state->counted = counted_;
   if (!peer.tenant.empty())
-    state->resumption.emplace(
-        sessions_, session_key(where, peer.tenant, state->identity.get()));
+    state->resumption.emplace(sessions_,
+                              session_key(where, peer.tenant, *state));
   if (state->resumption && may_resume)
     state->resumption->offer(tls.get());
   else
@@ -245,30 +279,6 @@ std::string_view selected_protocol(const ssl_st* tls) {
   unsigned size = 0;
   SSL_get0_alpn_selected(tls, &name, &size);
   return {reinterpret_cast<const char*>(name), size};
-}
-
-bool received_alert() {
-  const auto code = ERR_peek_last_error();
-  return ERR_GET_LIB(code) == ERR_LIB_SSL
-         && ERR_GET_REASON(code) > SSL_AD_REASON_OFFSET;
-}
-
-tls_fault explain_tls(const ssl_st* tls) {
-  tls_fault result;
-  const auto code = ERR_peek_last_error();
-  const auto verified = SSL_get_verify_result(tls);
-  if (state_of(tls).identity_unusable) {
-    result.what = "cannot load the endpoint's client certificate";
-  } else if (verified != X509_V_OK) {
-    result.certificate = true;
-    result.what = X509_verify_cert_error_string(verified);
-  } else {
-    const char* reason = ERR_reason_error_string(code);
-    result.what = reason ? reason : "connection closed by peer";
-    result.alert = received_alert();
-  }
-  ERR_clear_error();
-  return result;
 }
 
 } // namespace postrider::net::client

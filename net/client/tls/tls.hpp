@@ -1,6 +1,5 @@
 #pragma once
 
-#include "core/crypto/client_identity.hpp"
 #include "core/http/url.hpp"
 
 #include <atomic>
@@ -12,6 +11,10 @@
 struct ssl_st;
 struct ssl_ctx_st;
 
+namespace postrider {
+struct endpoint_extras;
+} // namespace postrider
+
 namespace postrider::net::client {
 
 struct ssl_release {
@@ -20,7 +23,7 @@ struct ssl_release {
 };
 using ssl_ptr = std::unique_ptr<ssl_st, ssl_release>;
 
-/// What a TLS handshake depends on besides the URL and our certificate.
+/// What a TLS handshake depends on besides the URL and the certificates.
 struct dial_peer {
   std::string tenant;       ///< empty: no session is kept or resumed
   bool offer_http2 = false; ///< ALPN offers h2 before http/1.1
@@ -30,8 +33,8 @@ class tls_session_cache;
 
 /// What all TLS connections of a client share: trust, rules and sessions. At
 /// least TLS 1.2, no renegotiation, no early data. A session is resumed only in
-/// the context that verified it, for the same host, port, tenant and client
-/// certificate. Thread-safe.
+/// the context that verified it, for the same host, port, tenant, client
+/// certificate and endpoint's CA. Thread-safe.
 class tls_context {
 public:
   /// Trusts the certificates in `ca_file` (PEM), or the system's when empty.
@@ -40,10 +43,10 @@ public:
 
   /// The client's side of a handshake on `socket`, which will fail unless the
   /// peer proves to be `where.host`, by name or by IP address. Empty when out
-  /// of memory. `identity`, if any, is shown to a peer that asks for one.
+  /// of memory. `as` may be null; it has the certificate to show to a peer that
+  /// asks for one, and the CAs to trust besides the context's.
   ssl_ptr connect(const url& where, int socket, const dial_peer& peer,
-                  std::shared_ptr<const client_identity> identity,
-                  bool may_resume) const;
+                  const endpoint_extras* as, bool may_resume) const;
 
   /// Allows a second connection beside a stalled handshake, at most 20 times a
   /// second: under overload all of them stall, and more would make it worse.
@@ -76,6 +79,7 @@ bool received_alert();
 struct tls_fault {
   bool certificate = false; ///< the peer's certificate is the reason
   bool alert = false;       ///< the peer said so, by an alert
+  bool declined = false;    ///< we could not do what the peer asked for
   std::string what;         ///< for people
 };
 /// Explains the fault that the last call on `tls` ended with.
