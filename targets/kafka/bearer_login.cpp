@@ -25,7 +25,8 @@ bool uses_bearer_token(const auth_members& auth) {
 }
 
 bearer_login::bearer_login(const auth_members& auth, std::string token_file,
-                           const net::http_client_options& network)
+                           const net::http_client_options& network,
+                           const endpoint_extras* extras)
     : token_{member_or(auth, "token")}, token_file_{std::move(token_file)} {
   if (!uses_bearer_token(auth))
     renew_at_ = clock::time_point::max();
@@ -34,6 +35,7 @@ bearer_login::bearer_login(const auth_members& auth, std::string token_file,
   endpoint_extras parsed;
   use_auth(auth, "", parsed);
   server_ = parsed.token;
+  authorities_ = extras ? extras->authorities : nullptr;
   client_ = std::make_unique<net::http_client>(network);
 }
 
@@ -58,7 +60,8 @@ void bearer_login::renew_from_server(rd_kafka_t* handle, connections& state) {
   if (!response_.valid()) {
     if (valid_until_ == clock::time_point{} && !state.recent_error())
       state.note_login_error("no response from the token server");
-    auto request = net::client::token_question(*server_, "postrider");
+    auto request =
+        net::client::token_question(*server_, "postrider", authorities_);
     request.target.broker = true;
     const auto promise = std::make_shared<std::promise<attempt_result>>();
     response_ = promise->get_future();

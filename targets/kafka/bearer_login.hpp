@@ -20,9 +20,11 @@ bool uses_bearer_token(const auth_members& auth);
 /// of `auth`. For one thread.
 class bearer_login {
 public:
-  /// `token_file` is that of the grant, if `auth` asks for one.
+  /// `token_file` is that of the grant, if `auth` asks for one. `extras`
+  /// may be null; its CAs are also trusted for the token server.
   bearer_login(const auth_members& auth, std::string token_file,
-               const net::http_client_options& network);
+               const net::http_client_options& network,
+               const endpoint_extras* extras);
 
   /// Call it often; it never waits. Why there is no token goes to `state`.
   void renew(rd_kafka_t* handle, connections& state);
@@ -38,6 +40,7 @@ private:
   std::string token_;
   std::string token_file_;
   std::shared_ptr<const token_source> server_;
+  std::shared_ptr<const ca_bundle> authorities_;
   std::unique_ptr<net::http_client> client_;
   std::future<attempt_result> response_;
   clock::time_point renew_at_;

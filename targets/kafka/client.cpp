@@ -37,7 +37,7 @@ client::client(const producer_settings& settings,
       connections_{settings.node.options->guard.for_brokers(),
                    sasl_mechanism(*settings.to->broker), wake},
       login_{settings.to->broker->auth, settings.token_file,
-             *settings.node.options},
+             *settings.node.options, settings.to->extras.get()},
       handle_{
           open_handle(RD_KAFKA_PRODUCER, settings.properties(), connections_)},
       events_{rd_kafka_queue_get_main(handle_.get())} {

@@ -41,7 +41,7 @@ property_list consumer_properties(const consumer_settings& settings) {
       {"socket.timeout.ms", "10000"},
   };
   add_connection_properties(settings.broker, settings.network.ca_file,
-                            settings.extras->identity.get(), out);
+                            settings.extras.get(), out);
   return out;
 }
 
@@ -93,7 +93,8 @@ public:
         group_{settings.queue.group},
         connections_{settings.network.guard.for_brokers(),
                      sasl_mechanism(settings.broker), [] {}},
-        login_{settings.broker.auth, token_file_of(settings), settings.network},
+        login_{settings.broker.auth, token_file_of(settings), settings.network,
+               settings.extras.get()},
         handle_{open_handle(RD_KAFKA_CONSUMER, consumer_properties(settings),
                             connections_)},
         events_{rd_kafka_queue_get_main(handle_.get())},

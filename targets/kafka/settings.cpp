@@ -2,6 +2,8 @@
 
 #include "targets/kafka/bearer_login.hpp"
 
+#include <openssl/x509.h>
+
 #include <algorithm>
 #include <tuple>
 
@@ -34,6 +36,11 @@ bool same_server(const url& a, const url& b) {
 
 const client_identity* identity_of(const endpoint& to) {
   return to.extras ? to.extras->identity.get() : nullptr;
+}
+
+std::string_view own_ca_of(const endpoint_extras* extras) {
+  return extras && extras->authorities ? extras->authorities->pem
+                                       : std::string_view{};
 }
 
 bool same_identity(const client_identity* a, const client_identity* b) {
@@ -71,6 +78,7 @@ bool producer_settings::can_share_with(const producer_settings& other) const {
          && mine.auth == theirs.auth && token_file == other.token_file
          && sasl_mechanism(mine) == sasl_mechanism(theirs)
          && same_identity(identity_of(*to), identity_of(*other.to))
+         && own_ca_of(to->extras.get()) == own_ca_of(other.to->extras.get())
          && same_node_settings(node, other.node);
 }
 
@@ -97,13 +105,13 @@ property_list producer_settings::properties() const {
       {"socket.connection.setup.timeout.ms", in_range(connect_timeout)},
   };
   add_connection_properties(*to->broker, node.options->ca_file,
-                            identity_of(*to), out);
+                            to->extras.get(), out);
   return out;
 }
 
 void add_connection_properties(const broker_settings& broker,
                                const std::string& ca_file,
-                               const client_identity* identity,
+                               const endpoint_extras* extras,
                                property_list& out) {
   const bool tls = broker.servers.front().tls;
   const bool sasl = !broker.auth.empty();
@@ -127,9 +135,14 @@ void add_connection_properties(const broker_settings& broker,
   if (!tls)
     return;
   out.emplace_back("ssl.endpoint.identification.algorithm", "https");
+  const auto own_ca = own_ca_of(extras);
+  if (!own_ca.empty())
+    out.emplace_back("ssl.ca.pem", own_ca);
   if (!ca_file.empty())
     out.emplace_back("ssl.ca.location", ca_file);
-  if (identity) {
+  else if (!own_ca.empty()) // `ssl.ca.pem` alone replaces the system's CAs
+    out.emplace_back("ssl.ca.location", X509_get_default_cert_dir());
+  if (const auto* identity = extras ? extras->identity.get() : nullptr) {
     out.emplace_back("ssl.certificate.pem", identity->certificate);
     out.emplace_back("ssl.key.pem", identity->key);
   }

@@ -44,10 +44,10 @@ struct producer_settings {
 
 std::string sasl_mechanism(const broker_settings& settings);
 
-/// Adds the servers, TLS and SASL. `identity` may be null.
+/// Adds the servers, TLS and SASL. `extras` may be null.
 void add_connection_properties(const broker_settings& broker,
                                const std::string& ca_file,
-                               const client_identity* identity,
+                               const endpoint_extras* extras,
                                property_list& out);
 
 } // namespace postrider::targets::kafka

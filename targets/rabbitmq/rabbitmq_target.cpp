@@ -21,7 +21,8 @@ std::string connection_key(const endpoint& to) {
   for (const auto& part :
        {server.target, member_or(to.broker->auth, "username"),
         member_or(to.broker->auth, "password"),
-        to.extras && to.extras->identity ? to.extras->identity->id : ""})
+        to.extras && to.extras->identity ? to.extras->identity->id : "",
+        to.extras && to.extras->authorities ? to.extras->authorities->id : ""})
     key.append(1, '\0').append(part);
   return key;
 }

@@ -97,5 +97,20 @@ class KafkaSecurity(BrokerCase):
         self.assert_errors((front, {}, "dns_failure", "advertised"))
 
 
+class KafkaOwnCa(BrokerCase):
+    settings = (*BrokerCase.settings, "http.ca_file=")
+
+    def test_it_is_trusted_for_that_endpoint_alone(self):
+        cluster = self.enterContext(MockCluster())
+        cluster.call("topic_create", self.name, 1, 1)
+        front = self.enterContext(Front(cluster, tls=True))
+        for ca, result in ((TLS_CERT.read_text(), "succeeded"),
+                           (None, "tls_certificate")):
+            made = self.endpoint(url=f"{front.origin}/{self.name}",
+                                 ca_certificate=ca, timeout_seconds=2,
+                                 connect_timeout_seconds=2)
+            self.assertEqual(self.probe(made)[0], result)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -9,7 +9,7 @@ import uuid
 from contextlib import ExitStack
 from urllib.parse import quote
 
-from harness import migrated_database, node, poll, receiver, sql
+from harness import TLS_CERT, migrated_database, node, poll, receiver, sql
 from ports import free_port
 from rabbitmq import AUTH, rabbitmq
 
@@ -102,6 +102,17 @@ class RabbitMqTest(unittest.TestCase):
         [(key, sent, _)] = self.broker.take(self.name)
         self.assertEqual((key, sent.message_id),
                          (f"{self.name}.x.order.paid", "row-7"))
+
+    def test_own_ca_is_trusted_for_that_endpoint_alone(self):
+        self.broker.declare(self.name)
+        url = f"amqps://127.0.0.1:{self.broker.tls_port}/%2F"
+        db = self.enterContext(migrated_database())
+        self.api, _ = self.enterContext(
+            node(db, "guard.brokers=127.0.0.1/32", "http.ca_file="))
+        self.api.call("PUT", f"/v1/tenants/{self.name}", {})
+        own = self.try_endpoint(url=url, ca_certificate=TLS_CERT.read_text())
+        self.assertEqual(own["outcome"], "succeeded")
+        self.assertEqual(self.try_endpoint(url=url)["error"], "tls_certificate")
 
     def test_streams_keep_their_order_in_a_window(self):
         self.broker.declare(self.name)

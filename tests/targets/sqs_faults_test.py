@@ -190,5 +190,16 @@ class SqsFaults(BrokerCase):
         self.assertEqual(self.probe(endpoint), ("address_blocked", "loopback"))
 
 
+class SqsOwnCa(BrokerCase):
+    settings = (*BrokerCase.settings, "http.ca_file=")
+    serve, defaults = SqsFaults.serve, SqsFaults.defaults
+
+    def test_it_is_trusted_for_that_endpoint_alone(self):
+        self.server = self.serve("127.0.0.1")
+        own = self.endpoint(ca_certificate=TLS_CERT.read_text())
+        self.assertEqual(self.probe(own)[0], "succeeded")
+        self.assertEqual(self.probe(self.endpoint())[0], "tls_certificate")
+
+
 if __name__ == "__main__":
     unittest.main()
