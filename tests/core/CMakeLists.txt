@@ -8,6 +8,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     condition/diagnosis_test.cpp
     event_outcome_test.cpp
     crypto/base64_test.cpp
+    crypto/ca_bundle_test.cpp
     supervision/clock_skew_test.cpp
     supervision/connection_board_test.cpp
     crypto/constant_time_test.cpp
@@ -19,6 +20,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     supervision/lock_watch_test.cpp
     http/header_lines_test.cpp
     http/header_test.cpp
+    http/redirect_test.cpp
     health/health_property_test.cpp
     health/health_test.cpp
     json/json_index_test.cpp
@@ -43,6 +45,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     ordering/read_window_leap_test.cpp
     ordering/read_window_share_test.cpp
     ordering/read_window_test.cpp
+    http/no_proxy_test.cpp
     http/receiver_auth_test.cpp
     crypto/redaction_test.cpp
     limits/throttle_board_test.cpp
@@ -60,6 +63,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     supervision/suspects_test.cpp
     limits/change_budget_test.cpp
     limits/cluster_shares_test.cpp
+    limits/replay_pace_test.cpp
     limits/request_memory_test.cpp
     limits/tenant_limits_test.cpp
     limits/tenant_workers_test.cpp
@@ -73,7 +77,8 @@ postrider_test(core_test UNITE LABEL unit SHARDS 2
     limits/daily_intake_test.cpp limits/intake_limits_test.cpp limits/turns_test.cpp
     health/circuit_test.cpp health/concurrency_limit_test.cpp
     health/ramp_test.cpp ordering/retry_share_test.cpp
-  LIBRARIES postrider_core ${RE2_LIBRARY} ${RAPIDCHECK_LIBRARY} CURL::libcurl)
+  LIBRARIES postrider_core postrider_test_support ${RE2_LIBRARY}
+    ${RAPIDCHECK_LIBRARY} CURL::libcurl)
 
 postrider_test(read_window_history_test UNITE LABEL simulation
   SOURCES

@@ -15,6 +15,7 @@ set(sources
   api/svix/openapi_import.cpp
   bench/load/receiver/arrival_ledger.cpp
   bench/load/receiver/arrival_pace.cpp
+  bench/load/receiver/dns_reply.cpp
   bench/load/scenarios/https/access_log.cpp
   bench/load/report/log_histogram.cpp
   cli/client/json_text.cpp
@@ -27,6 +28,7 @@ set(sources
   core/attempt.cpp
   core/cloud_event.cpp
   core/crypto/base64.cpp
+  core/crypto/ca_bundle.cpp
   core/crypto/header_signature.cpp
   core/crypto/ecdsa.cpp
   core/crypto/hmac.cpp
@@ -52,7 +54,9 @@ set(sources
   core/http/header_names.cpp
   core/http/header_text.cpp
   core/http/http_date.cpp
+  core/http/no_proxy.cpp
   core/http/receiver_auth.cpp
+  core/http/redirect.cpp
   core/http/url.cpp
   core/http/url_credentials.cpp
   core/json/faults.cpp
@@ -95,6 +99,8 @@ set(sources
   net/client/response_reader.cpp
   net/client/response_text.cpp
   net/client/oauth/token_answer.cpp
+  net/client/http1/request_head.cpp
+  net/client/proxy_refusal.cpp
   net/client/tunnel.cpp
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
