@@ -99,7 +99,13 @@ const address_guard& dial::guard() const {
 }
 
 void dial::start() {
-  look_up(where_, &dial::resolved);
+  if (!direct_)
+    result_.path.kind = route_to(where_, tools_.settings->options);
+  if (proxy_resolves(result_.path.kind) && !parse_ip(where_.host)
+      && !resolver::is_localhost(where_.host))
+    asio::post(tools_.io, [self = shared_from_this()] { self->check_name(); });
+  else
+    look_up(where_, &dial::resolved);
 }
 
 void dial::look_up(const url& of, found_names then) {
@@ -114,7 +120,7 @@ void dial::look_up(const url& of, found_names then) {
     return;
   }
   tools_.names.resolve(
-      of.host, weak_from_this(),
+      of.host, tools_.settings->options.search_domains, weak_from_this(),
       [this, then](const lookup_result& found) { (this->*then)(found); });
 }
 
@@ -156,9 +162,7 @@ void dial::judge(const std::vector<ip_address>& found) {
     tools_.names.invalidate(where_.host); // pick up a corrected record at once
     return refused(refusal);
   }
-  if (proxy())
-    return find_proxy(std::move(allowed));
-  connect_to(allowed);
+  choose_route(std::move(allowed));
 }
 
 void dial::connect_to(const std::vector<ip_address>& found) {
@@ -203,7 +207,9 @@ void dial::connected(int round, std::size_t index, const ip_address& address,
     return candidate_failed(explain_connect(fault, address), fault.message());
   result_.link.emplace(std::move(candidates_[index]));
   candidates_.clear();
-  if (proxy())
+  if (!proxy())
+    result_.path.address = address;
+  if (proxy() && result_.path.kind != route_kind::forwarded)
     begin_tunnel();
   else
     reached();

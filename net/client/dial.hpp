@@ -4,6 +4,7 @@
 #include "core/http/address.hpp"
 #include "core/limits/tenant_workers.hpp"
 #include "net/client/dns/resolver.hpp"
+#include "net/client/route.hpp"
 #include "net/client/transport.hpp"
 #include "net/client/tunnel.hpp"
 #include "net/client_meters.hpp"
@@ -31,6 +32,7 @@ struct dial_tools {
 
 struct dial_result {
   std::optional<transport> link; ///< connected, TLS done; absent on failure
+  route path;
   attempt_error error = attempt_error::none;
   std::string detail; ///< for people; shows no inner address
   std::chrono::milliseconds dns{0};
@@ -41,10 +43,10 @@ struct dial_result {
 /// Makes one connection: looks the name up, lets the guard judge every address,
 /// dials the judged ones in turn (the next one after 250 ms or a failure) and
 /// does the TLS handshake, with a certificate of ours where `as` has one. Where
-/// there is a proxy, it is the one that is dialled and asked for the judged
-/// addresses. If a handshake that offered a session fails, or takes half of the
-/// time left, a second connection tries without one. Lives on the loop's
-/// thread.
+/// the `route` leads through a proxy, that is dialled and asked for the checked
+/// addresses, or given the name. If a handshake that offered a session fails,
+/// or takes half of the time left, a second connection tries without one. Lives
+/// on the loop's thread.
 ///
 /// The peer and our key decide what a step of the handshake costs, so each runs
 /// on the tenants' workers. That time is not the peer's: it extends the
@@ -71,6 +73,8 @@ public:
   void cancel();
   /// By how much the workers have extended the deadline.
   steady::duration time_excused() const { return excused_; }
+  /// Those it may connect to; empty before the lookup, or if a proxy resolves.
+  const std::vector<ip_address>& checked_addresses() const { return checked_; }
   /// What it goes by from its first to its last step.
   const http_client_settings& settings() const { return tools_.settings; }
 
@@ -97,9 +101,11 @@ private:
                  boost::system::error_code fault);
   void candidate_failed(attempt_error error, std::string detail);
   const address_guard& guard() const;
-  const std::optional<url>& proxy() const;
+  const url* proxy() const; ///< null on a direct route
+  void check_name();
+  void choose_route(std::vector<ip_address> allowed);
   bool reaches_for_proxy() const;
-  void find_proxy(std::vector<ip_address> judged);
+  void find_proxy();
   void found_proxy(const lookup_result& found);
   void begin_tunnel();
   void drive_tunnel();
@@ -135,7 +141,8 @@ private:
   std::size_t connecting_ = 0;
   int round_ = 0;                    ///< a proxy may be connected to again
   std::vector<ip_address> at_proxy_; ///< where the proxy is
-  std::deque<ip_address> judged_;    ///< what it is to be asked for
+  std::vector<ip_address> checked_;
+  std::size_t asked_for_ = 0; ///< how many of `checked_` the proxy has tried
   std::optional<tunnel> tunnel_;
   dial_result result_;
   tenant_workers::rank rank_ = 0;

@@ -7,9 +7,37 @@
 
 namespace postrider::net::client {
 
-const std::optional<url>& dial::proxy() const {
-  static const std::optional<url> none;
-  return direct_ ? none : tools_.settings->options.proxy;
+const url* dial::proxy() const {
+  const auto& configured = tools_.settings->options.proxy;
+  return configured && result_.path.kind != route_kind::direct ? &*configured
+                                                               : nullptr;
+}
+
+/// What SSRF protection can tell about a name that only the proxy resolves.
+void dial::check_name() {
+  if (phase_ != phase::resolving)
+    return;
+  if (const auto why = guard().refuse_port(where_.port))
+    return refused(*why);
+  if (where_.local_name() && guard().allow.empty())
+    return refused("private");
+  find_proxy();
+}
+
+void dial::choose_route(std::vector<ip_address> allowed) {
+  const auto needs_proxy = [this](const ip_address& each) {
+    return !exempts(tools_.settings->options.no_proxy, each, where_.port);
+  };
+  if (proxy() && !std::ranges::all_of(allowed, needs_proxy)) {
+    std::erase_if(allowed, needs_proxy);
+    result_.path.kind = route_kind::direct;
+  }
+  if (!proxy_resolves(result_.path.kind))
+    checked_ = std::move(allowed);
+  if (proxy())
+    find_proxy();
+  else
+    connect_to(checked_);
 }
 
 bool dial::reaches_for_proxy() const {
@@ -17,11 +45,10 @@ bool dial::reaches_for_proxy() const {
          || (phase_ == phase::connecting && proxy());
 }
 
-void dial::find_proxy(std::vector<ip_address> judged) {
+void dial::find_proxy() {
   // The proxy has one try for each, and most have no IPv6.
-  std::stable_partition(judged.begin(), judged.end(),
+  std::stable_partition(checked_.begin(), checked_.end(),
                         [](const ip_address& each) { return each.v4; });
-  judged_.assign(judged.begin(), judged.end());
   phase_ = phase::finding_proxy;
   look_up(*proxy(), &dial::found_proxy);
 }
@@ -37,9 +64,11 @@ void dial::found_proxy(const lookup_result& found) {
 
 void dial::begin_tunnel() {
   phase_ = phase::tunnelling;
-  tunnel_.emplace(judged_.front(), where_.port,
+  auto& address = result_.path.address;
+  if (!checked_.empty())
+    address = checked_[asked_for_++];
+  tunnel_.emplace(address ? to_string(*address) : where_.host, where_.port,
                   tools_.settings->options.proxy_credentials);
-  judged_.pop_front();
   drive_tunnel();
 }
 
@@ -65,14 +94,16 @@ void dial::drive_tunnel() {
     const auto now = tunnel_->feed({buffer, bytes});
     if (now == tunnel::state::open)
       return reached();
-    if (now == tunnel::state::refused)
-      return tunnel_refused(tunnel_->error(), tunnel_->detail());
+    if (now == tunnel::state::refused) {
+      auto [error, detail] = tunnel_->refusal();
+      return tunnel_refused(error, std::move(detail));
+    }
   }
 }
 
 /// The next judged address, on a new connection to the proxy.
 void dial::tunnel_refused(attempt_error error, std::string detail) {
-  if (judged_.empty() || error == attempt_error::proxy_failure)
+  if (asked_for_ == checked_.size() || error == attempt_error::proxy_failure)
     return fail(error, std::move(detail));
   result_.link.reset();
   connect_to(at_proxy_);

@@ -2,7 +2,6 @@
 
 #include "core/failpoint.hpp"
 #include "net/client/http1/request_head.hpp"
-#include "net/client/http2/limits.hpp"
 #include "net/client/settings.hpp"
 
 #include <algorithm>
@@ -14,12 +13,6 @@ namespace {
 
 constexpr std::size_t most_waiting = 100'000;
 constexpr std::size_t scratch_size = 64 * 1024;
-
-bool may_offer_http2(const http_request& request) {
-  return request.target.tls
-         && request.target.target.size() + request.headers.text().size()
-                <= http2::max_request_head;
-}
 
 /// A server with only HTTP/2 fails the handshake or selects no protocol.
 bool may_lack_http1(const dial_result& result) {
@@ -35,8 +28,7 @@ pool::pool(boost::asio::io_context& io, http_client_settings settings,
       settings_{std::move(settings)},
       workers_{settings_->workers},
       meters_{std::move(meters)},
-      names_{io, settings_->options.names, *meters_,
-             settings_->options.search_domains},
+      names_{io, settings_->options.names, *meters_},
       scratch_(scratch_size),
       ready_{io},
       timer_{io} {}
@@ -64,7 +56,15 @@ void pool::submit(exchange_ptr work) {
   POSTRIDER_IF_FAILS("defect.success_first", attempt_result early;
                      early.status = 200; work->done(std::move(early)));
   keep_time();
-  work->request.http2 = work->request.http2 && may_offer_http2(work->request);
+  work->request.http2 = work->request.http2 && work->request.target.tls;
+  if (work->request.resolve_again && rechecking_ < most_waiting
+      && await_addresses(work))
+    count();
+  else
+    admit(std::move(work));
+}
+
+void pool::admit(exchange_ptr work) {
   // If it overtook those that wait, busy sessions would never make room.
   if (!waiting_.empty() || !serve(work)) {
     if (waiting_.size() >= most_waiting)
@@ -159,9 +159,9 @@ void pool::dialled(dial_position which, dial_result result) {
   else if (!result.link)
     fail_dial(done, result.error, std::move(result.detail));
   else if (done.to != nullptr && result.link->negotiated("h2"))
-    start_session(done, std::move(*result.link));
+    start_session(done, std::move(*result.link), result.path);
   else
-    start_connection(done, std::move(*result.link));
+    start_connection(done, std::move(*result.link), result.path);
 }
 
 void pool::fail_dial(dialling& done, attempt_error error, std::string detail) {
@@ -171,24 +171,30 @@ void pool::fail_dial(dialling& done, attempt_error error, std::string detail) {
   settle(std::move(done.work), error, std::move(detail));
 }
 
-void pool::start_connection(dialling& done, transport link) {
+void pool::start_connection(dialling& done, transport link, const route& path) {
   const auto made = std::make_shared<connection>(
       *this, done.connecting->settings(), scratch_,
       origin_of(done.work->request), std::move(link));
-  if (!enlist(made))
+  if (!enlist(made, done, path))
     return fail_dial(done, attempt_error::local_resources,
                      "cannot register the socket with epoll");
   meters_->fresh.add();
-  made->start(std::move(done.work));
-  if (done.to != nullptr)
+  if (done.to != nullptr) {
     done.to->streams = 0;
+    done.to->has_negotiated = !done.to->sessions.empty();
+    done.work->lower_case = done.to->has_negotiated;
+  }
+  made->start(std::move(done.work));
   release_followers(done, steady::time_point::max());
   count();
 }
 
-bool pool::enlist(const pooled_ptr& made) {
+bool pool::enlist(const pooled_ptr& made, const dialling& from,
+                  const route& path) {
   if (!ready_.add(made))
     return false;
+  made->path = path;
+  made->host_moved = from.host_moved;
   made->slot = connections_.size();
   connections_.push_back(made);
   meters_->opened.add();
@@ -196,7 +202,7 @@ bool pool::enlist(const pooled_ptr& made) {
 }
 
 void pool::became_idle(const connection_ptr& which) {
-  if (stopped_ || which->settings() != settings_)
+  if (stopped_ || !is_current(*which))
     retire(which);
   else
     idles_.put(which);
@@ -250,7 +256,8 @@ void pool::forget(pooled_connection& which) {
 void pool::count() {
   const auto unused = idles_.size() + idle_sessions_;
   idle_.store(unused, std::memory_order_relaxed);
-  active_.store(connections_.size() - unused + dials_.size() + waiting_.size(),
+  active_.store(connections_.size() - unused + dials_.size() + waiting_.size()
+                    + rechecking_,
                 std::memory_order_relaxed);
 }
 

@@ -12,6 +12,7 @@
 
 #include <atomic>
 #include <deque>
+#include <functional>
 #include <list>
 #include <unordered_map>
 #include <vector>
@@ -72,17 +73,19 @@ private:
   static constexpr std::chrono::seconds surplus_after{1};
 
   struct http2_origin;
-  /// A request that expects to share the connection that another one dials.
+  /// A request that waits for the dial or lookup of another one.
   struct follower {
     exchange_ptr work;
-    steady::time_point until; ///< then it dials for itself
+    steady::time_point until; ///< then it goes on without
   };
   struct dialling {
     std::shared_ptr<dial> connecting;
     exchange_ptr work;
     http2_origin* to = nullptr; ///< if it offers HTTP/2
     std::vector<follower> followers;
+    bool host_moved = false; ///< since it looked the host up
   };
+  using recheck = std::vector<follower>;
   using dial_position = std::list<dialling>::iterator;
   /// An origin to which HTTP/2 is offered. Kept while it has sessions or dials.
   struct http2_origin {
@@ -90,11 +93,13 @@ private:
     std::vector<dial_position> dials;
     /// Per connection; 0 unless the origin is known to speak HTTP/2.
     std::size_t streams = 0;
+    bool has_negotiated = false; ///< HTTP/2; unlike `streams`, outlasts errors
     steady::time_point remember_until;
     steady::time_point http1_until;
     steady::time_point no_diversion_until;
   };
 
+  void admit(exchange_ptr work);
   bool serve(exchange_ptr& work);
   void serve_waiting();
   bool reuse(exchange_ptr& work);
@@ -102,8 +107,11 @@ private:
   dialling take_dial(dial_position which);
   void dialled(dial_position which, dial_result result);
   void fail_dial(dialling& done, attempt_error error, std::string detail);
-  void start_connection(dialling& done, transport link);
-  bool enlist(const pooled_ptr& made);
+  void start_connection(dialling& done, transport link, const route& path);
+  bool enlist(const pooled_ptr& made, const dialling& from, const route& path);
+  bool is_current(const pooled_connection& which) const {
+    return which.settings() == settings_ && !which.host_moved;
+  }
   void retire(const pooled_ptr& which);
   bool retire_any_idle();
   void forget(pooled_connection& which);
@@ -114,11 +122,18 @@ private:
   bool multiplex(exchange_ptr& work);
   bool divert(exchange_ptr& work);
   void undo_diversion(exchange_ptr work);
-  void start_session(dialling& done, transport link);
+  void start_session(dialling& done, transport link, const route& path);
   void release_followers(dialling& of, steady::time_point due_by);
   void resubmit(std::vector<exchange_ptr> requests);
   void forget_session(const pooled_connection& which);
   void sweep_origins(steady::time_point now);
+
+  bool await_addresses(exchange_ptr& work);
+  bool uses_address_of(const std::string& host) const;
+  void rechecked(const std::string& host, const lookup_result& found);
+  void leave(const std::string& host,
+             const std::function<bool(const pooled_connection&)>& is_old);
+  void release_rechecks(steady::time_point due_by);
 
   void keep_time();
   void tick();
@@ -143,6 +158,9 @@ private:
   stream_set streams_;
   std::list<dialling> dials_;
   std::deque<exchange_ptr> waiting_;
+  /// By host; at most one for each connection or dial.
+  std::unordered_map<std::string, std::shared_ptr<recheck>> rechecks_;
+  std::size_t rechecking_ = 0; ///< requests in `rechecks_`
   std::size_t sweep_ = 0;
   boost::asio::steady_timer timer_;
   steady::time_point discounted_until_;

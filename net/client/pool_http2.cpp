@@ -7,6 +7,10 @@
 //
 // A body that would wait for flow control is diverted to HTTP/1.1, which has
 // none. It is only sent there if the server selects HTTP/1.1 in the handshake.
+//
+// So that header names do not change case with a request's size, they are lower
+// case in HTTP/1.1 too if the origin has negotiated HTTP/2. To find that out, a
+// request is only diverted after a handshake that offered HTTP/2.
 #include "net/client/http2/limits.hpp"
 #include "net/client/pool.hpp"
 
@@ -17,30 +21,43 @@ namespace postrider::net::client {
 
 namespace {
 
-// An origin's protocol is remembered for this long after its last connection.
+// An origin's protocol is remembered for this long after its last use.
 constexpr std::chrono::minutes remember_protocol{1};
+
+std::size_t body_size(const http_request& request) {
+  return request.body ? request.body->size() : 0;
+}
+
+bool has_large_body(const http_request& request) {
+  return body_size(request) > http2::max_request_body;
+}
+
+bool has_large_head(const http_request& request) {
+  return request.target.target.size() + request.headers.text().size()
+         > http2::max_request_head;
+}
 
 } // namespace
 
 bool pool::multiplex(exchange_ptr& work) {
-  const auto size = work->request.body ? work->request.body->size() : 0;
-  const bool large = size > http2::max_request_body;
   const auto found = http2_origins_.find(work->request);
-  if (found == http2_origins_.end())
-    return large && divert(work);
+  if (found == http2_origins_.end() || !found->second.has_negotiated)
+    return false;
   auto& to = found->second;
   const auto now = steady::now();
-  if (now < to.http1_until) {
+  to.remember_until = now + remember_protocol;
+  work->lower_case = true;
+  if (now < to.http1_until || has_large_head(work->request)) {
     work->request.http2 = false;
     return false;
   }
   const bool may_divert = now >= to.no_diversion_until;
-  if (may_divert && large)
+  if (may_divert && has_large_body(work->request))
     return divert(work);
+  const auto size = body_size(work->request);
   bool lacks_window = false;
   for (const auto& each : to.sessions) {
-    if (each->settings() != settings_
-        || now - each->born() >= options().max_connection_age
+    if (!is_current(*each) || now - each->born() >= options().max_connection_age
         || (work->needs_fresh && each->reused()))
       continue;
     if (may_divert && each->would_delay(size)) {
@@ -53,7 +70,7 @@ bool pool::multiplex(exchange_ptr& work) {
   if (lacks_window)
     return divert(work);
   for (const auto each : to.dials)
-    if (each->followers.size() + 1 < to.streams
+    if (each->followers.size() + 1 < to.streams && !each->host_moved
         && each->connecting->settings() == settings_) {
       // The dial may hang for longer than this request would wait for its own.
       const auto patience = std::min<steady::duration>(
@@ -83,30 +100,43 @@ void pool::undo_diversion(exchange_ptr work) {
   count();
 }
 
-void pool::start_session(dialling& done, transport link) {
+void pool::start_session(dialling& done, transport link, const route& path) {
   auto& to = *done.to;
+  to.has_negotiated = true;
   if (to.streams == 0)
     to.streams = http2::session::usual_streams;
   const auto made = std::make_shared<http2::session>(
       *this, done.connecting->settings(), scratch_,
       origin_of(done.work->request), std::move(link), to.streams);
-  if (!made->usable() || !enlist(made))
+  if (!made->usable() || !enlist(made, done, path))
     return fail_dial(done, attempt_error::local_resources,
                      "cannot set up the HTTP/2 connection");
   to.sessions.push_back(made);
-  const auto take_requests = [&made](dialling& from) {
-    made->start(std::move(from.work));
+  made->advance_soon(); // it may get no request
+  const bool may_divert = steady::now() >= to.no_diversion_until;
+  std::vector<exchange_ptr> too_large;
+  const auto take = [&](exchange_ptr work) {
+    work->lower_case = true;
+    if (has_large_head(work->request)
+        || (may_divert && has_large_body(work->request)))
+      too_large.push_back(std::move(work));
+    else
+      made->start(std::move(work));
+  };
+  const auto take_requests = [&take](dialling& from) {
+    take(std::move(from.work));
     for (auto& each : from.followers)
-      made->start(std::move(each.work));
+      take(std::move(each.work));
   };
   take_requests(done);
   for (const auto other : std::vector{to.dials})
-    if (other->followers.size() < made->room()
+    if (other->followers.size() < made->room() && !made->host_moved
         && other->connecting->settings() == made->settings()) {
       other->connecting->cancel();
       auto cancelled = take_dial(other);
       take_requests(cancelled);
     }
+  resubmit(std::move(too_large));
   serve_waiting();
   count();
 }
@@ -136,7 +166,7 @@ void pool::resubmit(std::vector<exchange_ptr> requests) {
 void pool::session_changed(http2::session& which, bool closed,
                            std::vector<exchange_ptr> resend) {
   http2_origins_.at(which.where()).streams = which.capacity();
-  if (closed || (which.idle() && which.settings() != settings_))
+  if (closed || (which.idle() && !is_current(which)))
     retire(which.shared_from_this());
   resubmit(std::move(resend));
   serve_waiting();

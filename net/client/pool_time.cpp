@@ -44,6 +44,11 @@ void pool::discount_stall(steady::time_point now) {
   }
   for (const auto& each : waiting_)
     each->deadline += stall;
+  for (const auto& [host, requests] : rechecks_)
+    for (auto& [work, until] : *requests) {
+      work->deadline += stall;
+      until += stall;
+    }
   for (const auto& [where, each] : http2_origins_)
     for (const auto& session : each.sessions)
       session->extend_queued_deadlines(stall);
@@ -62,6 +67,7 @@ void pool::tick() {
     connecting->tick(now);
   }
   streams_.tick(now);
+  release_rechecks(now);
   names_.tick();
   tick_waiting(now);
   // One that has just become idle is about to be used again under load:
@@ -72,7 +78,7 @@ void pool::tick() {
   idles_.sweep();
   sweep_origins(now);
   count();
-  if (open() > 0 || !waiting_.empty() || !streams_.empty())
+  if (open() > 0 || !waiting_.empty() || rechecking_ > 0 || !streams_.empty())
     keep_time();
 }
 
@@ -120,6 +126,7 @@ void pool::shut_down() {
   timer_.cancel();
   for (auto& each : std::exchange(waiting_, {}))
     settle(std::move(each), attempt_error::cancelled);
+  release_rechecks(steady::time_point::max());
   while (!dials_.empty()) {
     auto each = take_dial(dials_.begin());
     each.connecting->cancel();

@@ -46,6 +46,9 @@ public:
   /// Those under which it was opened.
   const http_client_settings& settings() const { return settings_; }
 
+  route path;
+  bool host_moved = false; ///< so it takes no further request
+
   std::size_t slot = 0;               ///< in the pool's table
   std::optional<std::uint32_t> place; ///< in the table of `readiness`
 

@@ -1,6 +1,6 @@
 #include "net/client/tunnel.hpp"
 
-#include "core/crypto/base64.hpp"
+#include "net/client/http1/request_head.hpp"
 
 namespace postrider::net::client {
 
@@ -10,17 +10,13 @@ constexpr std::size_t longest_answer = 16 * 1024;
 
 } // namespace
 
-tunnel::tunnel(const ip_address& to, std::uint16_t port,
+tunnel::tunnel(const std::string& host, std::uint16_t port,
                const std::string& credentials)
     : answer_{longest_answer} {
-  auto place = to_string(to);
-  if (!to.v4)
-    place = '[' + place + ']';
+  auto place = host.find(':') == std::string::npos ? host : '[' + host + ']';
   place += ':' + std::to_string(port);
   unsent_ = "CONNECT " + place + " HTTP/1.1\r\nHost: " + place + "\r\n";
-  if (!credentials.empty())
-    unsent_ +=
-        "Proxy-Authorization: Basic " + encode_base64(credentials) + "\r\n";
+  append_proxy_authorization(credentials, unsent_);
   unsent_ += "\r\n";
 }
 
@@ -33,17 +29,6 @@ tunnel::state tunnel::feed(std::string_view bytes) {
   const bool opened = answer_.at() == response_head::state::done
                       && answer_.status() / 100 == 2 && used == bytes.size();
   return opened ? state::open : state::refused;
-}
-
-attempt_error tunnel::error() const {
-  return answer_.status() == 407 ? attempt_error::proxy_failure
-                                 : attempt_error::connect_failed;
-}
-
-std::string tunnel::detail() const {
-  if (answer_.status() == 0)
-    return "invalid response from the proxy";
-  return "the proxy returned " + std::to_string(answer_.status());
 }
 
 } // namespace postrider::net::client

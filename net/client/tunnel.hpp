@@ -1,7 +1,6 @@
 #pragma once
 
-#include "core/attempt.hpp"
-#include "core/http/address.hpp"
+#include "net/client/proxy_refusal.hpp"
 #include "net/client/response_head.hpp"
 
 #include <cstdint>
@@ -14,8 +13,9 @@ namespace postrider::net::client {
 /// socket.
 class tunnel {
 public:
-  /// `credentials` as `user:password`; none are sent when it is empty.
-  tunnel(const ip_address& to, std::uint16_t port,
+  /// `host` is a name, or an address without brackets. `credentials` as
+  /// `user:password`; none are sent when it is empty.
+  tunnel(const std::string& host, std::uint16_t port,
          const std::string& credentials);
 
   std::string_view unsent() const { return unsent_; }
@@ -23,11 +23,9 @@ public:
 
   enum class state { asking, open, refused };
   state feed(std::string_view bytes);
-  /// Why it was refused. That the proxy wants other credentials is our fault;
-  /// that it can't or may not reach the address is laid on the endpoint, as
-  /// one endpoint must not look like an outage of all.
-  attempt_error error() const;
-  std::string detail() const;
+  proxy_refusal refusal() const {
+    return tunnel_refusal(answer_.status(), answer_.fields());
+  }
 
 private:
   std::string unsent_;

@@ -1,12 +1,14 @@
 // A receiver's answer is judged the same wherever its bytes are split, keeps a
 // status once read, and leaves nothing unread on a connection that is used
 // again (M-02).
+#include "core/http/redirect.hpp"
 #include "net/client/oauth/token_answer.hpp"
 #include "net/client/response_reader.hpp"
 #include "net/client/response_text.hpp"
 #include "net/client/tunnel.hpp"
 #include "tests/fuzz/pieces.hpp"
 
+#include <algorithm>
 #include <initializer_list>
 
 using namespace postrider;
@@ -65,6 +67,17 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
            "a status of HTTP");
   else
     always(whole.result.error != attempt_error::none, "a reason without one");
+  if (const auto detail = failure_detail(whole.result);
+      whole.result.status && detail != whole.result.detail) {
+    always(detail.size() < max_shown_location + 64
+               && std::ranges::all_of(
+                   detail, [](char c) { return c >= ' ' && c <= '~'; }),
+           "a Location is shown as bounded, printable text");
+    const auto stored = stored_response(whole.result);
+    const auto parts = split_stored_response(whole.result.status, stored);
+    always(parts.detail == detail && parts.body == whole.result.body_excerpt,
+           "a stored redirect is read back");
+  }
   auto decoded = whole.result;
   decode_response_text(decoded, limits.excerpt);
   always(decoded.body_excerpt.size() <= limits.excerpt, "bounded decoding");
@@ -73,9 +86,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data,
     always(header_lines{{"authorization", token->text}}.fault().empty()
                && token->lasts.count() >= 0,
            "a usable token");
-  tunnel way{*parse_ip("1.2.3.4"), 443, ""};
+  tunnel way{"1.2.3.4", 443, ""};
   if (way.feed(text) == tunnel::state::refused)
-    always(!way.detail().empty() && way.error() != attempt_error::none,
+    always(!way.refusal().detail.empty()
+               && way.refusal().error != attempt_error::none,
            "a refusal says why");
   return 0;
 }

@@ -1,12 +1,14 @@
 postrider_test(net_client_test UNITE LABEL unit SHARDS 4
   SOURCES
-    dns_cache_test.cpp http2_bodies_test.cpp http2_faults_test.cpp
+    dns_cache_test.cpp endpoint_ca_test.cpp late_authentication_test.cpp
+    http2_bodies_test.cpp http2_faults_test.cpp
     http2_streams_test.cpp http_client_access_test.cpp
     http_client_deadline_test.cpp http_client_isolation_test.cpp
     http_client_cases_test.cpp http_client_dns_test.cpp
     http_client_guard_test.cpp
     http_client_pool_test.cpp http_client_proxy_test.cpp http_client_settings_test.cpp
-    http_client_shortage_test.cpp
+    http_client_shortage_test.cpp http_client_move_test.cpp
+    header_case_test.cpp resolving_proxy_test.cpp search_domains_test.cpp
     http_client_test.cpp
     http_client_tls_test.cpp response_reader_test.cpp tls_resumption_test.cpp
     idle_tls_limit_test.cpp tls_workers_test.cpp
@@ -16,7 +18,7 @@ postrider_test(net_client_test UNITE LABEL unit SHARDS 4
 postrider_test_over_http2(net_client_test LABEL unit
   TESTS HttpClient.* HttpClientCases.* HttpClientDeadline.* HttpClientIdentity.*
     HttpClientPool.* HttpClientProxy.* HttpClientSettings.* HttpClientStall.*
-    HttpClientTls.* HttpClientToken.* IdleTlsLimit.*
+    HttpClientTls.* HttpClientToken.* HttpClientMove.* IdleTlsLimit.*
   EXCEPT *Unasked* *OnceAByteHasCome *PeerSpeaksNoTls *AThousandAtOnce*
     *IsResetAtOnce HttpClientPool.NeverFailsOnAStaleConnection)
 

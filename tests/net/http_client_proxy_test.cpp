@@ -138,7 +138,7 @@ TEST(HttpClientTunnel, OpensOnAnyComplete2xxHead) {
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n",
         "HTTP/1.1 200 OK\r\nContent-Length: 9\r\nConnection: close\r\n\r\n",
         "HTTP/1.1 200 OK\r\nProxy Agent: x\r\n\r\n"}) {
-    client::tunnel tunnel{parse_ip("127.0.0.1").value(), 443, ""};
+    client::tunnel tunnel{"127.0.0.1", 443, ""};
     EXPECT_EQ(tunnel.feed(response), client::tunnel::state::open) << response;
   }
 }

@@ -1,11 +1,13 @@
 #include "tests/support/http2_server.hpp"
 
+#include "core/ascii.hpp"
 #include "tests/support/certificates.hpp"
 
 #include <openssl/ssl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
 
 namespace postrider::testing {
@@ -34,11 +36,13 @@ int select_first_offer(SSL*, const unsigned char** chosen, unsigned char* size,
 }
 
 bool is_whole_request(const std::string& bytes) {
-  constexpr std::string_view field = "Content-Length: ";
+  constexpr std::string_view field = "content-length: ";
   const auto head = bytes.find("\r\n\r\n");
   if (head == std::string::npos)
     return false;
-  const auto length = bytes.substr(bytes.find(field) + field.size(), 10);
+  auto fields = bytes.substr(0, head);
+  std::ranges::transform(fields, fields.begin(), ascii_lower);
+  const auto length = fields.substr(fields.find(field) + field.size(), 10);
   return bytes.size() == head + 4 + std::stoul(length);
 }
 
@@ -106,10 +110,19 @@ void http2_server::serve_http1(receiver_socket& socket) {
   for (std::size_t had = 0; socket.read_some(request); had = request.size()) {
     http1_bytes_ += request.size() - had;
     if (is_whole_request(request)) {
+      {
+        const std::lock_guard lock{head_mutex_};
+        last_http1_head_ = request.substr(0, request.find("\r\n\r\n"));
+      }
       request.clear();
       socket.write_all("HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n");
     }
   }
+}
+
+std::string http2_server::last_http1_head() const {
+  const std::lock_guard lock{head_mutex_};
+  return last_http1_head_;
 }
 
 } // namespace postrider::testing

@@ -5,6 +5,7 @@
 #include <atomic>
 #include <functional>
 #include <list>
+#include <mutex>
 #include <string>
 #include <thread>
 
@@ -34,6 +35,8 @@ public:
   int accepted() const { return accepted_; }
   /// Of all HTTP/1.1 requests, with their heads.
   std::size_t http1_bytes() const { return http1_bytes_; }
+  /// Of the last whole HTTP/1.1 request.
+  std::string last_http1_head() const;
 
 private:
   void accept_all();
@@ -47,6 +50,8 @@ private:
   std::atomic<int> connections_{0};
   std::atomic<int> accepted_{0};
   std::atomic<std::size_t> http1_bytes_{0};
+  mutable std::mutex head_mutex_;
+  std::string last_http1_head_;
   std::list<receiver_socket> sockets_; ///< only the acceptor adds to these two
   std::list<std::thread> threads_;
   std::thread acceptor_;

@@ -9,13 +9,18 @@
 
 namespace postrider::net::client {
 
+namespace {
+
+std::string key_of(const std::string& name, bool search_domains) {
+  return search_domains ? name : name + '.';
+}
+
+} // namespace
+
 resolver::resolver(boost::asio::io_context& io,
                    const std::optional<name_server>& server,
-                   http_client_meters& meters, bool search_domains)
-    : io_{io},
-      server_{server},
-      meters_{meters},
-      search_domains_{search_domains} {
+                   http_client_meters& meters)
+    : io_{io}, server_{server}, meters_{meters} {
   POSTRIDER_IF_FAILS("resolver.own_server",
                      const auto port =
                          std::atoi(std::getenv("FAILPOINT_NAME_SERVER_PORT"));
@@ -23,26 +28,32 @@ resolver::resolver(boost::asio::io_context& io,
                                            static_cast<std::uint16_t>(port)});
 }
 
-void resolver::resolve(const std::string& name, std::weak_ptr<void> caller,
-                       dns_lookup::callback done) {
+void resolver::resolve(const std::string& name, bool search_domains,
+                       std::weak_ptr<void> caller, dns_lookup::callback done) {
   waiter who{std::move(caller), std::move(done)};
-  if (name == "localhost" || name.ends_with(".localhost"))
+  if (is_localhost(name))
     return notify_later(std::move(who),
                         {{*parse_ip("::1"), *parse_ip("127.0.0.1")}, {}});
   const auto now = std::chrono::steady_clock::now();
-  if (const auto* cached = cache_.find(name, now)) {
+  const auto key = key_of(name, search_domains);
+  if (const auto* cached = cache_.find(key, now)) {
     meters_.cached_lookups.add();
     return notify_later(std::move(who), *cached);
   }
-  auto& entry = pending_[name];
+  auto& entry = pending_[key];
   entry.waiters.push_back(std::move(who));
   if (entry.lookup)
     return;
   entry.started = now;
   entry.lookup = std::make_shared<dns_lookup>(
       io_,
-      [this, name](const lookup_result& result) { completed(name, result); });
-  entry.lookup->start(name, server_, search_domains_);
+      [this, key](const lookup_result& result) { completed(key, result); });
+  entry.lookup->start(name, server_, search_domains);
+}
+
+void resolver::invalidate(const std::string& name) {
+  for (const bool search_domains : {false, true})
+    cache_.erase(key_of(name, search_domains));
 }
 
 void resolver::tick() {
@@ -69,11 +80,11 @@ void resolver::notify_later(waiter who, const lookup_result& result) {
   boost::asio::post(io_, [to = std::move(who), result] { to.notify(result); });
 }
 
-void resolver::completed(const std::string& name, const lookup_result& result) {
-  const auto ended = std::move(pending_.at(name));
-  pending_.erase(name);
+void resolver::completed(const std::string& key, const lookup_result& result) {
+  const auto ended = std::move(pending_.at(key));
+  pending_.erase(key);
   record(ended, !result.addresses.empty());
-  cache_.put(name, result, std::chrono::steady_clock::now());
+  cache_.put(key, result, std::chrono::steady_clock::now());
   for (const auto& who : ended.waiters)
     who.notify(result);
 }

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <vector>
 
@@ -23,15 +24,20 @@ class resolver {
 public:
   /// Queries `server`, or the system's name servers if there is none.
   resolver(boost::asio::io_context& io,
-           const std::optional<name_server>& server, http_client_meters& meters,
-           bool search_domains = false);
+           const std::optional<name_server>& server,
+           http_client_meters& meters);
+
+  static bool is_localhost(std::string_view name) {
+    return name == "localhost" || name.ends_with(".localhost");
+  }
 
   /// Calls `done` later on the loop, unless `caller` has expired by then. The
   /// caller is kept alive during the call and enforces its own deadline.
-  void resolve(const std::string& name, std::weak_ptr<void> caller,
-               dns_lookup::callback done);
+  /// Results with and without `search_domains` are kept apart.
+  void resolve(const std::string& name, bool search_domains,
+               std::weak_ptr<void> caller, dns_lookup::callback done);
   /// Drops a name from the cache.
-  void invalidate(const std::string& name) { cache_.erase(name); }
+  void invalidate(const std::string& name);
   /// Drives timeouts and cancels lookups whose callers are all gone.
   void tick();
   /// Cancels all lookups without calling back.
@@ -51,13 +57,12 @@ private:
   };
 
   void notify_later(waiter who, const lookup_result& result);
-  void completed(const std::string& name, const lookup_result& result);
+  void completed(const std::string& key, const lookup_result& result);
   void record(const pending& ended, bool succeeded);
 
   boost::asio::io_context& io_;
   std::optional<name_server> server_;
   http_client_meters& meters_;
-  bool search_domains_;
   dns_cache cache_;
   std::unordered_map<std::string, pending> pending_;
 };

@@ -3,6 +3,7 @@
 #include "core/failpoint.hpp"
 #include "net/client/http1/request_head.hpp"
 #include "net/client/pool.hpp"
+#include "net/client/proxy_refusal.hpp"
 #include "net/client/response_text.hpp"
 #include "net/client/settings.hpp"
 
@@ -20,8 +21,17 @@ constexpr std::size_t joined_body = 12 * 1024;
 
 void connection::start(exchange_ptr work) {
   work_ = std::move(work);
+  if (!reused_)
+    link_.on_late_answer([weak = weak_from_this()] {
+      if (const auto self = weak.lock())
+        self->ready(false);
+    });
   const auto& request = work_->request;
-  write_request_head(request, head_);
+  write_request_head(
+      request, head_,
+      {.lower_case = work_->lower_case,
+       .absolute = path.kind == route_kind::forwarded,
+       .proxy_credentials = settings_->options.proxy_credentials});
   body_left_ = {};
   if (request.body)
     body_left_ = *request.body;
@@ -96,7 +106,7 @@ void connection::pull() {
         || what == transport::state::want_write)
       return;
     if (what != transport::state::done)
-      return broken(what);
+      return broken();
     const bool all =
         !ended_
         && (link_.secured() ? link_.drained() : bytes < scratch_.size());
@@ -134,19 +144,31 @@ void connection::extend_grace() {
                        : std::min(work_->deadline, steady::now() + body_grace);
 }
 
-void connection::broken(transport::state how) {
+void connection::broken() {
   if (!reader_->started()) {
     if (reused_ || POSTRIDER_FAILS("defect.hidden_retry")) {
       close();
       return owner_.went_stale(*this, std::move(work_));
     }
     // Under TLS 1.3 a refusal of the client arrives after the handshake.
-    if (link_.secured() && how == transport::state::failed
-        && link_.fault().alert)
-      return give_up(attempt_error::tls_failure);
+    if (auto why = link_.refusal())
+      return give_up(attempt_error::tls_failure, std::move(why->what));
   }
   reader_->end_of_stream();
   complete();
+}
+
+attempt_result connection::take_result() {
+  attempt_result result;
+  reader_->move_into(result);
+  if (path.kind != route_kind::forwarded || !result.status)
+    return result;
+  if (auto refusal = forwarding_refusal(*result.status, result.headers)) {
+    result = {};
+    result.error = refusal->error;
+    result.detail = std::move(refusal->detail);
+  }
+  return result;
 }
 
 void connection::complete() {
@@ -156,8 +178,7 @@ void connection::complete() {
     close();
     return owner_.went_stale(*this, std::move(work_));
   }
-  attempt_result result;
-  reader_->move_into(result);
+  auto result = take_result();
   if (work_->request.text_response)
     decode_response_text(result, reader_->excerpt_limit());
   result.connection_reused = reused_;
@@ -183,13 +204,13 @@ void connection::complete() {
   settle(std::move(work), std::move(result));
 }
 
-void connection::give_up(attempt_error error) {
+void connection::give_up(attempt_error error, std::string detail) {
   const auto self = shared_from_this();
-  attempt_result result;
-  reader_->move_into(result);
+  auto result = take_result();
   if (work_->request.whole_answer)
     result.status.reset(); // it means nothing without the body
   result.error = error;
+  result.detail = std::move(detail);
   result.connection_reused = reused_;
   reader_.reset();
   auto work = std::move(work_);
@@ -210,12 +231,19 @@ void connection::tick(steady::time_point now) {
   const bool is_decided = reader_->in_body() && !work_->request.whole_answer;
   if (now >= std::min(work_->deadline, body_deadline_) && !is_decided
       && !reader_->finished())
-    give_up(written() ? attempt_error::timeout_response
-                      : attempt_error::write_timeout);
+    time_out();
   else if (now >= body_deadline_)
     complete();
   else if (too_late(work_->request, now - work_->request.abort_after))
     cancel();
+}
+
+void connection::time_out() {
+  // Some servers go on waiting for a renegotiation that was refused.
+  if (auto why = link_.refusal(); why && why->declined && !reader_->started())
+    return give_up(attempt_error::tls_failure, std::move(why->what));
+  give_up(written() ? attempt_error::timeout_response
+                    : attempt_error::write_timeout);
 }
 
 void connection::cancel() {

@@ -34,11 +34,13 @@ private:
   void yield();
   void pull();
   void take(std::string_view bytes);
-  void broken(transport::state how);
+  void broken();
   bool owes_body() const;
   void extend_grace();
+  attempt_result take_result();
   void complete();
-  void give_up(attempt_error error);
+  void time_out();
+  void give_up(attempt_error error, std::string detail = {});
   bool written() const { return head_left_.empty() && body_left_.empty(); }
 
   steady::time_point body_deadline_ = steady::time_point::max();

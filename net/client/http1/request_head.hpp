@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace postrider::net::client {
 
@@ -12,8 +13,20 @@ namespace postrider::net::client {
 /// can be planted (HDR-01).
 std::optional<std::string> refuse_request(const http_request& request);
 
+struct head_style {
+  bool lower_case = false; ///< of header names, as in HTTP/2
+  /// For a forward proxy: the whole URL, and no Proxy-Authorization but ours.
+  bool absolute = false;
+  std::string_view proxy_credentials = {}; ///< only sent if `absolute`
+};
+
 /// Replaces `into` by the request line and the header fields, with Host and
 /// Content-Length, up to the blank line.
-void write_request_head(const http_request& request, std::string& into);
+void write_request_head(const http_request& request, std::string& into,
+                        const head_style& style = {});
+
+/// Appends the header line for `user:password`, unless that is empty.
+void append_proxy_authorization(std::string_view credentials,
+                                std::string& into);
 
 } // namespace postrider::net::client

@@ -42,6 +42,8 @@ public:
   /// Queues the request. All that one turn of the loop queues is written
   /// together, after that turn.
   void start(exchange_ptr work);
+  /// Writes what is due, such as the preface, after this turn of the loop.
+  void advance_soon();
   void extend_queued_deadlines(steady::duration by);
 
   void ready(bool ended) override;
@@ -63,7 +65,6 @@ private:
   // session.cpp
   /// Whether a server's error code blames our use of the protocol.
   static bool objects_to_http2(std::uint32_t code);
-  void advance_soon();
   void advance();
   bool reap();
   void end_stream(position which);
@@ -84,7 +85,7 @@ private:
 
   // session_io.cpp
   void pull(bool ended);
-  void read_failed(transport::state how);
+  void read_failed();
   void flush();
   bool has_window() const;
   bool may_open() const;

@@ -45,7 +45,7 @@ void session::pull(bool ended) {
     if (would_block(what))
       return;
     if (what != transport::state::done)
-      return read_failed(what);
+      return read_failed();
     const auto taken = nghttp2_session_mem_recv(
         handle_.get(), reinterpret_cast<std::uint8_t*>(scratch_.data()), bytes);
     allowance_ -= static_cast<std::int64_t>(bytes);
@@ -59,10 +59,14 @@ void session::pull(bool ended) {
   }
 }
 
-void session::read_failed(transport::state how) {
+void session::read_failed() {
+  const auto refusal = link_.refusal();
+  // Over HTTP/1.1 the server may ask for a certificate at any time.
+  if (refusal && refusal->declined)
+    owner_.fall_back(*this);
   // Under TLS 1.3 a refusal of the client arrives after the handshake.
-  if (how == transport::state::failed && !reused() && link_.fault().alert)
-    return lose_connection(attempt_error::tls_failure, {});
+  if (refusal && (refusal->declined || !reused()))
+    return lose_connection(attempt_error::tls_failure, refusal->what);
   // nghttp2 reports a protocol error through the GOAWAY that it would send.
   owner_.output().clear();
   produce();
