@@ -5,6 +5,7 @@
 #include "config/render.hpp"
 #include "config/size.hpp"
 #include "core/http/address.hpp"
+#include "core/http/no_proxy.hpp"
 #include "core/portal/setting_values.hpp"
 #include "core/text/text_decoder.hpp"
 
@@ -99,6 +100,22 @@ result set(const choice_field& to, const value& given) {
   return wrong(fmt::format("{} is not one of {}{}", describe(given),
                            fmt::join(to.words, ", "),
                            text ? did_you_mean(word, to.words) : ""));
+}
+
+result set(const flag_field& to, const value& given) {
+  const auto* other = std::get_if<other_value>(&given);
+  auto flag = other ? other->boolean : std::nullopt;
+  if (const auto* text = std::get_if<std::string>(&given)) {
+    const auto word = fold_case(trim_whitespace(*text));
+    if (word == "true" || word == "on" || word == "yes" || word == "1")
+      flag = true;
+    else if (word == "false" || word == "off" || word == "no" || word == "0")
+      flag = false;
+  }
+  if (!flag)
+    return wrong(fmt::format("{} is not true or false", describe(given)));
+  *to.to = *flag;
+  return std::nullopt;
 }
 
 result set(const count_field& to, const value& given) {
@@ -258,6 +275,50 @@ result set(const origins_field& to, const value& given) {
   return std::nullopt;
 }
 
+/// Splits at commas and white space, and leaves out empty parts.
+std::vector<std::string> split_hosts(std::string_view text) {
+  std::vector<std::string> parts;
+  for (std::size_t from = 0; from < text.size();) {
+    const auto end =
+        std::min(text.find_first_of(", \t\r\n", from), text.size());
+    if (end > from)
+      parts.emplace_back(text.substr(from, end - from));
+    from = end + 1;
+  }
+  return parts;
+}
+
+result set(const hosts_field& to, const value& given) {
+  const auto* whole = std::get_if<std::string>(&given);
+  const auto* list = std::get_if<std::vector<item>>(&given);
+  if (!whole && !list)
+    return wrong(fmt::format("{} is not a list of hosts (write "
+                             "[\"example.com\", \"10.0.0.0/8\"])",
+                             describe(given)));
+  const auto items = list ? *list : std::vector<item>{*whole};
+  std::vector<std::string> all;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    const auto* text = std::get_if<std::string>(&items[i]);
+    if (!text)
+      return complaint{describe(items[i]) + " is not a string", i};
+    for (auto& entry : split_hosts(*text)) {
+      if (!parse_no_proxy_entry(entry))
+        return complaint{
+            quote_openly(entry)
+                + " is not a host name, domain, address or network (write "
+                  "\"example.com\", \"example.com:8443\", \"10.0.0.0/8\" or "
+                  "\"*\")",
+            i};
+      all.push_back(std::move(entry));
+    }
+  }
+  if (all.size() > hosts_field::max_entries)
+    return wrong(
+        fmt::format("has more than {} entries", hosts_field::max_entries));
+  *to.to = std::move(all);
+  return std::nullopt;
+}
+
 result set(const ports_field& to, const value& given) {
   const auto* list = std::get_if<std::vector<item>>(&given);
   if (!list)
@@ -319,7 +380,11 @@ value from_text(const field& where, const std::string& raw) {
     if (const auto number = to_fraction(text))
       return *number;
   const bool ports = std::holds_alternative<ports_field>(where);
-  if (!ports && !std::holds_alternative<networks_field>(where)
+  // Brackets may also enclose an IPv6 address.
+  const bool hosts =
+      std::holds_alternative<hosts_field>(where)
+      && !parse_no_proxy_entry(text.substr(0, text.find_first_of(", ")));
+  if (!ports && !hosts && !std::holds_alternative<networks_field>(where)
       && !std::holds_alternative<origins_field>(where)
       && !std::holds_alternative<durations_field>(where))
     return text;

@@ -140,6 +140,8 @@ struct http_config {
   bool proxy_resolves = false;
   std::vector<std::string> no_proxy;
   bool search_domains = false;
+  /// Has no key: `bench node` sets it, to resolve names on 127.0.0.1.
+  std::uint16_t name_server_port = 0;
 };
 
 struct guard_config {

@@ -63,6 +63,8 @@ warnings are reported.
 | `["10.0.0.0/8", "fd00::/8"]` | networks |
 | `["5s", "1m", "1h"]` | durations in non-decreasing order |
 | `[25, 5432]` | ports |
+| `["example.com", "10.0.0.0/8"]`, `"example.com,10.0.0.0/8"` | hosts, as in [`NO_PROXY`](security.md#hosts-that-bypass-the-proxy) |
+| `true`, `false` | a boolean |
 | `0.5`, `20` | a number; some keys allow fractions |
 
 ## Secrets
@@ -92,7 +94,7 @@ postrider.toml:6:1: error: unknown key http.timout (did you mean timeout?)
 |---|---|
 | `--effective` | also print every value and where it was set |
 | `--connect` | also test the database (schema, privileges, unsafe settings, and whether `storage.secret_key` decrypts the stored secrets), the CA file, the listen addresses and the login to the mail server |
-| `--strict` | exit code 8 when there is a warning, except one about [changed behaviour](upgrading.md#warnings-about-changed-behaviour) |
+| `--strict` | exit code 8 when there is a warning, except one about [changed behaviour](upgrading.md#warnings-about-changed-behaviour) or about a [proxy that resolves names](security.md#forward-proxy) |
 
 It exits with 3 on any error. `postrider config schema` prints the
 JSON Schema of the file for editors and pipelines.

@@ -46,7 +46,7 @@ To to_scalar(const toml::node& node) {
     return number->get();
   if (const auto* number = node.as_floating_point())
     return number->get();
-  return other_value{name_of(node)};
+  return other_value{name_of(node), node.value_exact<bool>()};
 }
 
 value to_value(const toml::node& node) {

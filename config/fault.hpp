@@ -18,7 +18,8 @@ struct fault {
   std::string key = {};
   /// Doubtful: it may stand, unless one is strict.
   bool warning = false;
-  /// A warning that `--strict` ignores, since a release accepted the setting.
+  /// A warning that `--strict` ignores: a release accepted the setting, or
+  /// the warning only states what a deliberate choice entails.
   bool advisory = false;
 };
 

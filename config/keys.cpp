@@ -110,7 +110,8 @@ std::vector<key> keys_of(config& c) {
        networks_field{&c.api.trusted_proxies}, live},
       {"api", "default_profile",
        "Profile of new HTTP endpoints that name none: a built-in one or a\n"
-       "[[profile]]. Does not apply to [[endpoint]] or existing endpoints.",
+       "[[profile]]. Does not apply to [[endpoint]] or existing endpoints.\n"
+       "Use \"resilient\" for receivers that customers control.",
        text_field{&c.api.default_profile}, live},
       {"api", "svix_payload_retention",
        "on: a Svix message's payloadRetentionPeriod and payloadRetentionHours\n"
@@ -473,16 +474,33 @@ std::vector<key> keys_of(config& c) {
        "CA bundle in PEM format. Empty: the system trust store.",
        text_field{&c.http.ca_file}, live},
       {"http", "proxy",
-       "HTTP proxy for all outgoing requests, such as\n"
-       "\"http://proxy.internal:3128\". It must allow CONNECT to IP "
-       "addresses.\n"
-       "Empty: none.",
+       "HTTP proxy for outgoing requests, such as "
+       "\"http://proxy.internal:3128\".\n"
+       "Without proxy_resolves, it must allow CONNECT to IP addresses. Empty: "
+       "none.",
        text_field{&c.http.proxy, refuse_proxy}, live},
       {"http", "proxy_credentials",
        "Proxy credentials as user:password, if required.",
        secret_field{&c.http.proxy_credentials, read_line, false,
                     "/etc/postrider/proxy-credentials"},
        live},
+      {"http", "proxy_resolves",
+       "Send host names to the proxy instead of resolving them, and http://\n"
+       "requests without CONNECT. The proxy is then responsible for SSRF "
+       "protection.",
+       flag_field{&c.http.proxy_resolves}, live},
+      {"http", "no_proxy",
+       "Domains, addresses and networks that are reached without the proxy, "
+       "such\n"
+       "as [\".svc.cluster.local\", \"10.0.0.0/8\"]. SSRF protection applies "
+       "to "
+       "them.",
+       hosts_field{&c.http.no_proxy}, live},
+      {"http", "search_domains",
+       "Resolve endpoints' host names with the search domains of resolv.conf, "
+       "as\n"
+       "for short Kubernetes service names. SSRF protection checks the result.",
+       flag_field{&c.http.search_domains}, live},
       {"http", "user_agent", "User-Agent header. Empty: postrider/<version>.",
        text_field{&c.http.user_agent, refuse_unprintable}, live},
 

@@ -27,6 +27,9 @@ struct choice_field {
   std::string* to;
   std::vector<std::string> words;
 };
+struct flag_field {
+  bool* to;
+};
 struct count_field {
   std::size_t* to;
   std::size_t low;
@@ -65,6 +68,11 @@ struct networks_field {
 struct origins_field {
   std::vector<std::string>* to;
 };
+/// Entries as in NO_PROXY.
+struct hosts_field {
+  static constexpr std::size_t max_entries = 1'000;
+  std::vector<std::string>* to;
+};
 struct ports_field {
   std::vector<std::uint16_t>* to;
 };
@@ -81,10 +89,10 @@ struct secret_field {
   std::size_t binary_limit = 0;
 };
 
-using field =
-    std::variant<text_field, choice_field, count_field, number_field,
-                 size_field, duration_field, durations_field, listen_field,
-                 networks_field, origins_field, ports_field, secret_field>;
+using field = std::variant<text_field, choice_field, count_field, number_field,
+                           size_field, duration_field, durations_field,
+                           listen_field, networks_field, origins_field,
+                           ports_field, secret_field, flag_field, hosts_field>;
 
 /// When a changed value takes effect.
 enum class applies { on_reload, on_restart };

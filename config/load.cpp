@@ -98,6 +98,8 @@ public:
         warn(path, what);
       for (auto& one : upgrade_warnings(out_))
         out_.warnings.push_back(std::move(one));
+      if (auto one = proxy_warning(out_))
+        out_.warnings.push_back(std::move(*one));
     }
     limit_faults(out_.faults);
     limit_faults(out_.warnings);

@@ -14,6 +14,9 @@ std::string text_of(const text_field& from) {
 std::string text_of(const choice_field& from) {
   return quote(*from.to);
 }
+std::string text_of(const flag_field& from) {
+  return *from.to ? "true" : "false";
+}
 std::string text_of(const count_field& from) {
   return fmt::format("{}", *from.to);
 }
@@ -45,6 +48,9 @@ std::string text_of(const networks_field& from) {
   return quoted_list(*from.to);
 }
 std::string text_of(const origins_field& from) {
+  return quoted_list(*from.to);
+}
+std::string text_of(const hosts_field& from) {
   return quoted_list(*from.to);
 }
 std::string text_of(const ports_field& from) {

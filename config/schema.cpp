@@ -44,6 +44,9 @@ json describe(const choice_field& from) {
                                  text((any_case + ")$").c_str())})},
           {"default", *from.to}};
 }
+json describe(const flag_field& from) {
+  return {{"type", "boolean"}, {"default", *from.to}};
+}
 json describe(const count_field& from) {
   return {{"type", "integer"},
           {"minimum", from.low},
@@ -91,6 +94,11 @@ json describe(const origins_field& from) {
   return {{"type", "array"},
           {"items", text("^ *[Hh][Tt][Tt][Pp][Ss]?://[^/?#]+/? *$")},
           {"maxItems", portal::max_frame_origins},
+          {"default", *from.to}};
+}
+json describe(const hosts_field& from) {
+  return {{"type", json::array({"array", "string"})},
+          {"items", text()},
           {"default", *from.to}};
 }
 json describe(const ports_field& from) {

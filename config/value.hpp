@@ -1,16 +1,18 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 namespace postrider::config {
 
-/// A value that is none of those that a key can take; `name` is for the
-/// message: "a boolean", "a section".
+/// A value that is no text, number or list; `name` is for the message: "a
+/// boolean", "a section".
 struct other_value {
   std::string name;
+  std::optional<bool> boolean = {};
 };
 
 /// One value of a list.

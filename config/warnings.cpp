@@ -61,6 +61,8 @@ std::vector<std::pair<std::string, std::string>> doubts(const config& whole) {
     out.emplace_back("api.tls_certificate_file", *error);
   if (whole.smtp.port == 465 && whole.smtp.tls != "implicit")
     out.emplace_back("smtp.port", "465 usually needs smtp.tls = \"implicit\"");
+  if (whole.http.proxy_resolves && whole.http.proxy.empty())
+    out.emplace_back("http.proxy_resolves", "has no effect without http.proxy");
   if (whole.shutdown.timeout < whole.http.timeout)
     out.emplace_back("shutdown.timeout",
                      fmt::format("{} is shorter than http.timeout ({}): "
@@ -85,6 +87,18 @@ std::vector<fault> upgrade_warnings(const reading& read) {
   out.warning = true;
   out.advisory = true;
   return {out};
+}
+
+std::optional<fault> proxy_warning(const reading& read) {
+  if (!read.whole.http.proxy_resolves || read.whole.http.proxy.empty())
+    return std::nullopt;
+  auto out = read.about("http.proxy_resolves",
+                        "the proxy is responsible for SSRF protection: this "
+                        "node cannot check where host names lead, so the proxy "
+                        "must deny internal addresses");
+  out.warning = true;
+  out.advisory = true;
+  return out;
 }
 
 } // namespace postrider::config

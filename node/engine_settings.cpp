@@ -86,6 +86,14 @@ actors::live_options live_options(const config::config& from) {
   if (!from.http.proxy.empty())
     out.http.proxy = std::get<url>(parse_url(from.http.proxy));
   out.http.proxy_credentials = from.http.proxy_credentials;
+  out.http.proxy_resolves = from.http.proxy_resolves;
+  for (const auto& text : from.http.no_proxy)
+    if (auto entry = parse_no_proxy_entry(text))
+      out.http.no_proxy.push_back(std::move(*entry));
+  out.http.search_domains = from.http.search_domains;
+  if (from.http.name_server_port != 0)
+    out.http.names =
+        net::name_server{*parse_ip("127.0.0.1"), from.http.name_server_port};
   out.http.idle_timeout = from.http.idle_timeout;
   out.http.max_connection_age = from.http.max_connection_age;
   out.http.max_idle_per_origin = from.http.max_idle_per_origin;

@@ -24,11 +24,12 @@ actors::source_plan source_plan(const config::config& from) {
   return {from.sources,
           {from.api.max_body, from.delivery.header_prefix},
           std::move(open),
-          fmt::format("{}|{}|{}|{}|{}|{}|{}",
-                      fmt::join(from.guard.brokers, ","),
-                      fmt::join(from.guard.deny, ","),
-                      fmt::join(from.guard.ports, ","), from.http.ca_file,
-                      from.http.proxy, from.http.proxy_credentials, grants)};
+          fmt::format(
+              "{}|{}|{}|{}|{}|{}|{}|{}|{}", fmt::join(from.guard.brokers, ","),
+              fmt::join(from.guard.deny, ","), fmt::join(from.guard.ports, ","),
+              from.http.ca_file, from.http.proxy, from.http.proxy_credentials,
+              from.http.proxy_resolves, fmt::join(from.http.no_proxy, ","),
+              grants)};
 }
 
 actors::source_supervisor_options
