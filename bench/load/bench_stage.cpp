@@ -227,11 +227,17 @@ pid_t bench_stage::receiver_pid() const {
   return nginx_ ? nginx_->pid() : receiver_->pid();
 }
 
-std::vector<std::string> bench_stage::node_settings() const {
-  auto settings = options_.settings;
+std::vector<std::string> bench_stage::node_arguments() const {
+  std::vector<std::string> words;
+  for (const auto& one : options_.settings)
+    words.insert(words.end(), {"--set", one});
   if (nginx_)
-    settings.push_back("http.ca_file=" + nginx_->ca_file().string());
-  return settings;
+    words.insert(words.end(),
+                 {"--set", "http.ca_file=" + nginx_->ca_file().string()});
+  if (name_server_port_ != 0)
+    words.insert(words.end(),
+                 {"--name-server-port", std::to_string(name_server_port_)});
+  return words;
 }
 
 void bench_stage::use_node_database(const std::string& url) {
@@ -252,7 +258,7 @@ void bench_stage::start_node(const std::string& extra_config,
                                << extra_config;
   }
   node_ = std::make_unique<node_handle>(options_.node_binary, config_file,
-                                        node_settings(), folder_.path(),
+                                        node_arguments(), folder_.path(),
                                         "node.log", variables);
   say(fmt::format("the node is process {}, the receiver {}", node_->pid(),
                   receiver_pid()));
@@ -282,7 +288,7 @@ void bench_stage::start_at_work(std::size_t nodes) {
   start_node();
   for (std::size_t i = 2; i <= nodes; ++i)
     others_.push_back(std::make_unique<node_handle>(
-        options_.node_binary, options_.config_file, node_settings(),
+        options_.node_binary, options_.config_file, node_arguments(),
         folder_.path(), fmt::format("node-{}.log", i)));
   settle();
   node_->go();

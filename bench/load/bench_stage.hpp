@@ -130,6 +130,8 @@ public:
   void use_node_binary(const std::string& file) { options_.node_binary = file; }
   /// For the nodes started from now on, instead of `database_url`.
   void use_node_database(const std::string& url);
+  /// The nodes started from now on resolve names at this `model_dns`.
+  void use_name_server(std::uint16_t port) { name_server_port_ = port; }
   /// Builds the node; it waits for its `go`. `extra_config` is TOML that it
   /// reads in addition to the config file; `variables` are `NAME=value`.
   void start_node(const std::string& extra_config = {},
@@ -187,7 +189,7 @@ private:
   static void stop(node_handle& one);
   void open_database();
   pid_t receiver_pid() const;
-  std::vector<std::string> node_settings() const;
+  std::vector<std::string> node_arguments() const;
   void make_endpoint(store::catalog& catalog, const endpoint_group& group);
   void remove_endpoints();
 
@@ -200,6 +202,7 @@ private:
   std::string secret_key_;
   std::unique_ptr<store::workbench> database_;
   std::int64_t first_delivery_ = 0;
+  std::uint16_t name_server_port_ = 0; ///< 0: the system's name servers
   load_targets targets_; ///< by number of the endpoint
   std::vector<signing_key> keys_;
   std::vector<std::int64_t> all_;

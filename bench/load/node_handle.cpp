@@ -15,7 +15,7 @@ namespace {
 
 std::vector<std::string> command_line(const std::string& binary,
                                       const std::string& config_file,
-                                      const std::vector<std::string>& settings,
+                                      const std::vector<std::string>& arguments,
                                       const std::filesystem::path& folder) {
   std::vector<std::string> words{
       binary.empty() ? own_program()
@@ -25,10 +25,7 @@ std::vector<std::string> command_line(const std::string& binary,
     words.emplace_back("--config");
     words.push_back(std::filesystem::absolute(config_file).string());
   }
-  for (const auto& one : settings) {
-    words.emplace_back("--set");
-    words.push_back(one);
-  }
+  words.insert(words.end(), arguments.begin(), arguments.end());
   return words;
 }
 
@@ -36,13 +33,13 @@ std::vector<std::string> command_line(const std::string& binary,
 
 node_handle::node_handle(const std::string& binary,
                          const std::string& config_file,
-                         const std::vector<std::string>& settings,
+                         const std::vector<std::string>& arguments,
                          const std::filesystem::path& folder,
                          const std::string& log,
                          const std::vector<std::string>& variables)
     : log_{folder / log},
       process_{
-          {.arguments = command_line(binary, config_file, settings, folder),
+          {.arguments = command_line(binary, config_file, arguments, folder),
            .user = {},
            .folder = {},
            .log = log_.string(),

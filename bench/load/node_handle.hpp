@@ -14,9 +14,10 @@ class node_handle {
 public:
   /// Built and waiting when this returns. Throws `std::runtime_error` with
   /// what it complained of when it can't be. The folder holds `database-url`
-  /// and gets the log. An empty `binary` is this program.
+  /// and gets the log. An empty `binary` is this program. `arguments` are
+  /// further options of `bench node`.
   node_handle(const std::string& binary, const std::string& config_file,
-              const std::vector<std::string>& settings,
+              const std::vector<std::string>& arguments,
               const std::filesystem::path& folder,
               const std::string& log = "node.log",
               const std::vector<std::string>& variables = {});

@@ -40,12 +40,14 @@ void add_bench_parts(CLI::App& bench, action& chosen) {
   auto folder = std::make_shared<std::string>();
   auto config = std::make_shared<std::string>();
   auto settings = std::make_shared<std::vector<std::string>>();
+  auto name_server_port = std::make_shared<std::uint16_t>();
   node->add_option("--folder", *folder)->required();
+  node->add_option("--name-server-port", *name_server_port);
   add_config_option(*node, *config);
   add_set_option(*node, *settings);
-  node->callback([&chosen, folder, config, settings] {
-    chosen = [folder, config, settings] {
-      return run_bench_node(*config, *settings, *folder);
+  node->callback([&chosen, folder, config, settings, name_server_port] {
+    chosen = [folder, config, settings, name_server_port] {
+      return run_bench_node(*config, *settings, *folder, *name_server_port);
     };
   });
 }

@@ -18,7 +18,7 @@ void add_receiver_model_options(CLI::App& command, realistic_options& into) {
               into.kinds.push_back(parse_receiver_kind(name).value());
           },
           "Receiver kinds, assigned round-robin (default: every other "
-          "endpoint is healthy, so all kinds take 24 endpoints)")
+          "endpoint is healthy, and the kinds up to dead take 24 endpoints)")
       ->delimiter(',')
       ->check(one_of({receiver_kind_names.begin(), receiver_kind_names.end()})
                   .description(""))
@@ -29,6 +29,16 @@ void add_receiver_model_options(CLI::App& command, realistic_options& into) {
           [&into](const std::string& name) { into.fifo = name == "fifo"; },
           "Endpoint ordering (default: fifo; none for overload)")
       ->check(one_of({"fifo", "none"}));
+  // The receivers expect the default body and signature, which other profiles
+  // change.
+  command
+      .add_option_function<std::string>(
+          "--profile",
+          [&into](const std::string& name) {
+            into.profile = name == "none" ? "" : name;
+          },
+          "Endpoint profile (default: none)")
+      ->check(one_of({"none", "resilient"}));
   command
       .add_option_function<int>(
           "--latency",
@@ -65,13 +75,17 @@ void add_bench_realistic(CLI::App& bench, action& chosen) {
   add_percent(*command, "--min-on-time", own.min_on_time, 100,
               "Fail if a kind has fewer first attempts within 2 s, or a good "
               "event is dead-lettered");
+  add_duration_option(*command, "--max-arrival", own.max_arrival,
+                      "Fail if a good event arrives later than this after an "
+                      "incident, or is dead-lettered");
   add_bench_options(*command, options->all, false);
   // These act on the stage's receiver, which gets no requests here.
   for (const auto* name : {"--receiver-fault", "--fault-seed"})
     command->remove_option(command->get_option(name));
   command->footer(
       "Reports, for each kind of receiver, the share of first attempts within\n"
-      "2 s, the recovery time, failed requests and dead letters.\n\n"
+      "2 s, the recovery time, failed requests, dead letters and the latest\n"
+      "arrival after an incident.\n\n"
       "KINDS\n"
       "  healthy       always succeeds\n"
       "  blip          502 for 300 ms\n"
@@ -83,10 +97,15 @@ void add_bench_realistic(CLI::App& bench, action& chosen) {
       "  retry-after   the same, with Retry-After\n"
       "  overload      503 above a concurrency\n"
       "  outage-503, outage-500, outage-hang   down for --outage\n"
-      "  dead          always 502\n\n"
+      "  dead          always 502\n"
+      "Only with --kinds:\n"
+      "  maintenance   405 for --outage\n"
+      "  size-rule     403 for large payloads, in three runs of 40\n"
+      "  wrong-dns     its name has a blocked address for --outage\n\n"
       "EXAMPLES\n"
       "  postrider bench realistic\n"
-      "  postrider bench realistic --endpoints 1 --kinds blip --latency 0");
+      "  postrider bench realistic --endpoints 1 --kinds blip --latency 0\n"
+      "  postrider bench realistic --profile resilient --kinds maintenance");
   command->parse_complete_callback([command, options] {
     try {
       const auto plan = plan_realistic(options->own);

@@ -1,5 +1,6 @@
 #include "cli/bench/node_process.hpp"
 
+#include "bench/load/receiver/model_dns.hpp"
 #include "cli/options.hpp"
 #include "config/sources/load_sources.hpp"
 #include "node/embedded/local_keys.hpp"
@@ -21,7 +22,8 @@ namespace postrider::app {
 
 namespace {
 
-config::config prepare(config::config from, const std::string& folder) {
+config::config prepare(config::config from, const std::string& folder,
+                       std::uint16_t name_server_port) {
   std::ifstream file{std::filesystem::path{folder} / "database-url"};
   std::getline(file, from.storage.url);
   from.api.listen = {"127.0.0.1", 0};
@@ -31,6 +33,9 @@ config::config prepare(config::config from, const std::string& folder) {
   use_local_keys(folder, from);
   from.guard.allow.push_back("127.0.0.0/8");
   from.guard.brokers.emplace_back("127.0.0.0/8");
+  from.http.name_server_port = name_server_port;
+  if (name_server_port != 0)
+    from.guard.deny.emplace_back(model_dns::wrong_address);
   return from;
 }
 
@@ -47,14 +52,14 @@ bool has_input(int limit) {
 
 int run_bench_node(const std::string& config_file,
                    const std::vector<std::string>& settings,
-                   const std::string& folder) {
+                   const std::string& folder, std::uint16_t name_server_port) {
   const auto variables = config::process_environment();
   auto read = config::read({config_file, variables, settings});
   config::load_sources(read, variables);
   print_faults(read, "the node was not started");
   if (!read.faults.empty())
     return exit_config;
-  const auto config = prepare(read.whole, folder);
+  const auto config = prepare(read.whole, folder, name_server_port);
   const stop_signals until_told;
   node running{config, STDERR_FILENO};
   fmt::print("api {} {}\n", running.api_port(), running.admin_port());

@@ -2,6 +2,8 @@
 #include "node/process/exit_code.hpp"
 #include "tests/bench/bench_run.hpp"
 
+#include <span>
+
 namespace postrider::testing {
 namespace {
 
@@ -14,7 +16,8 @@ TEST(BenchRealistic, AccountsForEveryEventAndRequest) {
   const auto& kinds = done.report.at("kinds");
   int events = 0;
   int requests = 0;
-  for (const auto name : app::receiver_kind_names) {
+  for (const auto name :
+       std::span{app::receiver_kind_names}.first(app::default_kind_count)) {
     SCOPED_TRACE(name);
     const auto count = [&](const char* field) {
       return kinds.at(std::string{name}).at(field).get<int>();
@@ -36,6 +39,54 @@ TEST(BenchRealistic, AccountsForEveryEventAndRequest) {
   EXPECT_EQ(kinds.at("dead").at("pending"), kinds.at("dead").at("events"));
 }
 
+bench_ended short_outages(const std::string& profile,
+                          const std::string& drain) {
+  return bench_on_given({"realistic",
+                         "--kinds",
+                         "maintenance,size-rule,wrong-dns",
+                         "--endpoints",
+                         "3",
+                         "--skew",
+                         "0",
+                         "--rate",
+                         "60",
+                         "--latency",
+                         "0",
+                         "--duration",
+                         "3s",
+                         "--outage",
+                         "1s",
+                         "--drain",
+                         drain,
+                         "--profile",
+                         profile,
+                         "--max-arrival",
+                         "1m"});
+}
+
+TEST(BenchRealistic, ResilientEndpointsGetEveryGoodEvent) {
+  const auto done = short_outages("resilient", "1m");
+  ASSERT_EQ(done.status, app::exit_done) << done.output;
+  for (const auto* name : {"maintenance", "size-rule", "wrong-dns"}) {
+    SCOPED_TRACE(name);
+    const auto& kind = done.report.at("kinds").at(name);
+    EXPECT_EQ(kind.at("good_dead_lettered"), 0);
+    EXPECT_EQ(kind.at("good_missing"), 0);
+    EXPECT_GT(kind.at("arrival_us"), 0);
+  }
+  EXPECT_GT(done.report.at("kinds").at("size-rule").at("failed_requests"), 0);
+}
+
+TEST(BenchRealistic, ReportsTheGoodEventsThatDefaultEndpointsLose) {
+  const auto done = short_outages("none", "2s");
+  EXPECT_EQ(done.status, app::exit_not_met);
+  for (const std::string name : {"maintenance", "wrong-dns"})
+    EXPECT_NE(done.output.find(name + ": good events dead-lettered"),
+              std::string::npos)
+        << done.output;
+  EXPECT_EQ(done.output.find("blocked address"), std::string::npos);
+}
+
 TEST(BenchRealistic, FailsBelowTheRequiredShareOnTime) {
   const auto done = bench_on_given(
       {"realistic", "--endpoints", "1", "--kinds", "healthy", "--rate", "20",
@@ -50,6 +101,7 @@ TEST(BenchRealistic, NamesTheOptionThatIsInvalid) {
   for (const auto& [option, error] :
        {std::pair{"--endpoints=1", "--rate must be at most"},
         std::pair{"--kinds=healthy,blib", "did you mean blip"},
+        std::pair{"--profile=resilent", "did you mean resilient"},
         std::pair{"--latency=4s", "--latency"},
         std::pair{"--drain=1s", "--drain must be"},
         std::pair{"--duration=10s", "--outage"},

@@ -1,9 +1,17 @@
+#include "bench/load/receiver/loopback_socket.hpp"
+#include "bench/load/receiver/model_dns.hpp"
 #include "bench/load/scenarios/realistic_plan.hpp"
 #include "bench/load/scenarios/realistic_tally.hpp"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
+#include <set>
+
+#include <arpa/inet.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 namespace postrider::app {
 namespace {
@@ -42,6 +50,35 @@ TEST(ReceiverModel, FailsAsItsKindSays) {
   EXPECT_EQ(statuses_of(outage_500)[500], 2'000);
   EXPECT_EQ(statuses_of(outage_hang)[0], 2'000);
   EXPECT_EQ(statuses_of(dead)[502], 3'000);
+  EXPECT_EQ(statuses_of(maintenance)[405], 2'000);
+  EXPECT_EQ(statuses_of(size_rule)[204], 3'000);
+  EXPECT_EQ(model_of(size_rule).respond(0, 0s, 0s, true).status, 403);
+}
+
+TEST(ReceiverModel, ClosesConnectionsUntilItsNameIsRightAgain) {
+  auto model = model_of(receiver_kind::wrong_dns);
+  EXPECT_FALSE(model.has_wrong_address(0s));
+  EXPECT_EQ(model.respond(0, 0s, 0s).status, 204);
+  EXPECT_TRUE(model.has_wrong_address(3s));
+  EXPECT_EQ(model.respond(1, 4s, 4s).status, 0);
+  EXPECT_TRUE(model.has_wrong_address(22s));
+  EXPECT_FALSE(model.has_wrong_address(23s));
+  EXPECT_EQ(model.respond(2, 23s, 23s).status, 204);
+}
+
+TEST(ModelDns, CountsConnectionsToTheWrongAddress) {
+  const loopback_socket receiver{SOCK_STREAM, "127.0.0.1", 0};
+  const model_dns dns{receiver.port(), [](std::size_t) { return true; }};
+  EXPECT_EQ(dns.take_wrong_connections(), 0u);
+  sockaddr_in wrong{};
+  wrong.sin_family = AF_INET;
+  wrong.sin_port = htons(receiver.port());
+  ASSERT_EQ(::inet_pton(AF_INET, model_dns::wrong_address, &wrong.sin_addr), 1);
+  const int client = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  EXPECT_EQ(
+      ::connect(client, reinterpret_cast<sockaddr*>(&wrong), sizeof wrong), 0);
+  ::close(client);
+  EXPECT_EQ(dns.take_wrong_connections(), 1u);
 }
 
 TEST(ReceiverModel, LimitsCarryTwiceTheLoadAndHalfOfItDuringTheIncident) {
@@ -80,12 +117,37 @@ TEST(RealisticPlan, KeepsEveryEndpointWithinItsCapacity) {
   }
 }
 
+TEST(RealisticPlan, LeavesKindsThatLoseEventsOutOfTheDefaultMix) {
+  std::set<receiver_kind> kinds;
+  for (const auto& one : plan_realistic({}).receivers)
+    kinds.insert(one.kind);
+  EXPECT_EQ(kinds.size(), 13u);
+  EXPECT_EQ(*kinds.rbegin(), receiver_kind::dead);
+}
+
+TEST(RealisticPlan, PutsLargeEventsInThreeRuns) {
+  for (const auto& [rate, run_length] : {std::pair{100.0, 40u}, {2.0, 15u}}) {
+    realistic_options options;
+    options.endpoints = 1;
+    options.kinds = {receiver_kind::size_rule};
+    options.latency = 0ms;
+    options.rate = rate;
+    const auto large = plan_realistic(options).receivers.at(0).large_events;
+    EXPECT_EQ(large.size(), 3 * run_length);
+    EXPECT_EQ(
+        std::ranges::count_if(
+            large, [&](auto event) { return !large.contains(event + 1); }),
+        3);
+  }
+}
+
 event_record delivered_event(run_time published, run_time sent) {
   return {.published = published,
           .accepted = published + 1ms,
           .first_attempt = sent,
           .requests = 1,
-          .successes = 1};
+          .successes = 1,
+          .arrived = sent};
 }
 
 TEST(RealisticTally, CountsEachEventByItsOutcome) {
@@ -133,6 +195,36 @@ TEST(RealisticTally, MeasuresRecoveryFromTheEndOfTheIncident) {
   EXPECT_EQ(tally_by_kind(run).at(0).recovery, 9s);
   run.events.push_back({.published = 50s, .accepted = 50s, .pending = true});
   EXPECT_EQ(tally_by_kind(run).at(0).recovery, 39s);
+}
+
+TEST(RealisticTally, MeasuresArrivalFromTheEndOfTheOutage) {
+  run_record run;
+  run.end = 60s;
+  run.receivers = {model_of(receiver_kind::maintenance)};
+  run.events = {delivered_event(1s, 1s)};
+  EXPECT_FALSE(tally_by_kind(run).at(0).arrival);
+  run.receivers[0].respond(0, 1s, 1s); // down until 21 s
+  run.events[0].arrived = 25s;
+  EXPECT_EQ(tally_by_kind(run).at(0).arrival, 4s) << "a retry counts";
+  run.events.push_back(delivered_event(30s, 35s));
+  run.events.push_back({.accepted = 2s, .dead_lettered = true});
+  EXPECT_EQ(tally_by_kind(run).at(0).arrival, 5s);
+  EXPECT_EQ(tally_by_kind(run).at(0).good_missing, 0u);
+  run.events.push_back({.published = 3s, .accepted = 3s, .pending = true});
+  EXPECT_EQ(tally_by_kind(run).at(0).arrival, 39s);
+  EXPECT_EQ(tally_by_kind(run).at(0).good_missing, 1u);
+}
+
+TEST(RealisticTally, MeasuresArrivalBehindLargeEventsFromThePublish) {
+  run_record run;
+  run.end = 60s;
+  run.receivers = {
+      receiver_model{{.kind = receiver_kind::size_rule, .large_events = {1}}}};
+  run.receivers[0].respond(1, 30s, 30s, true);
+  run.events = {delivered_event(2s, 9s),
+                {.published = 30s, .accepted = 30s, .pending = true}};
+  EXPECT_EQ(tally_by_kind(run).at(0).arrival, 7s);
+  EXPECT_EQ(tally_by_kind(run).at(0).good_missing, 0u);
 }
 
 } // namespace

@@ -22,6 +22,7 @@ http_load::http_load(const std::string& api_url, const std::string& key,
                      load_tally& tally)
     : options_{options},
       payloads_{options.payload},
+      large_payloads_{options.payload + large_payload_excess},
       plan_{plan},
       tally_{tally},
       api_{api_url, key, std::chrono::seconds{30}, options.connections} {
@@ -63,9 +64,10 @@ std::string http_load::body_of(const load_portion& one) const {
   for (std::uint64_t i = 0; i < one.count; ++i) {
     const auto number = one.first + i;
     const auto& to = options_.targets[number % options_.targets.size()];
+    const auto& payloads = to.large ? large_payloads_ : payloads_;
     body += fmt::format(R"({}{{"tenant":"{}","type":"{}","payload":{}}})",
                         i == 0 ? "" : ",", to.tenant, to.type,
-                        payloads_.make({number, one.intended}));
+                        payloads.make({number, one.intended}));
   }
   if (options_.batches)
     body += ']';

@@ -48,6 +48,7 @@ private:
 
   load_options options_;
   payload_maker payloads_;
+  payload_maker large_payloads_;
   load_plan& plan_;
   load_tally& tally_;
   mutable std::mutex mutex_;

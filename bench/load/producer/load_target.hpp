@@ -9,6 +9,7 @@ namespace postrider::app {
 struct load_target {
   std::string tenant;
   std::string type;
+  bool large = false; ///< over HTTP, adds `large_payload_excess` bytes
 };
 
 /// Event n goes to the target n modulo their number.

@@ -16,6 +16,9 @@ struct payload_mark {
   std::int64_t intended = 0;
 };
 
+/// How much larger than the others a large payload is, in bytes.
+inline constexpr std::size_t large_payload_excess = std::size_t{16} * 1024;
+
 /// Makes JSON documents of one size that look like an order.
 class payload_maker {
 public:

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace postrider::app {
@@ -27,8 +28,9 @@ bool is_signed_with(const signing_key& key,
 } // namespace
 
 model_server::model_server(const realistic_plan& plan,
-                           std::uint64_t verify_every)
+                           std::uint64_t verify_every, std::size_t payload)
     : verify_every_{verify_every},
+      size_limit_{payload + large_payload_excess / 2},
       server_{{},
               [this](const net::server_request& request,
                      const net::http_server::respond& respond) {
@@ -38,6 +40,12 @@ model_server::model_server(const realistic_plan& plan,
     run_.receivers.emplace_back(profile);
   for (const auto endpoint : plan.endpoint_of)
     run_.events.push_back({.endpoint = endpoint});
+  if (std::ranges::count(plan.receivers, receiver_kind::wrong_dns,
+                         &receiver_profile::kind)
+      > 0)
+    dns_.emplace(server_.port(), [this](std::size_t endpoint) {
+      return has_wrong_address(endpoint);
+    });
 }
 
 model_server::~model_server() {
@@ -45,12 +53,18 @@ model_server::~model_server() {
 }
 
 std::string model_server::url(std::size_t endpoint) const {
-  return fmt::format("http://127.0.0.1:{}{}", server_.port(),
-                     endpoint_path(endpoint));
+  const bool named =
+      run_.receivers[endpoint].profile().kind == receiver_kind::wrong_dns;
+  return fmt::format("http://{}:{}{}",
+                     named ? model_dns::host_name(endpoint) : "127.0.0.1",
+                     server_.port(), endpoint_path(endpoint));
 }
 
 void model_server::start(std::int64_t origin, std::vector<signing_key> keys) {
-  origin_ = origin;
+  {
+    const std::lock_guard guard{mutex_};
+    origin_ = origin;
+  }
   keys_ = std::move(keys);
   server_.start();
 }
@@ -73,9 +87,9 @@ run_record model_server::record() const {
 }
 
 model_response model_server::handle(const net::server_request& request) {
-  const run_time now{monotonic_now() - origin_};
   const auto mark = read_payload(request.body);
   const std::lock_guard guard{mutex_};
+  const run_time now{monotonic_now() - origin_};
   if (!mark || mark->number >= run_.events.size()
       || request.target != endpoint_path(run_.events[mark->number].endpoint)) {
     ++run_.unknown_requests;
@@ -86,12 +100,20 @@ model_response model_server::handle(const net::server_request& request) {
       && !is_signed_with(keys_[event.endpoint], request))
     ++run_.bad_signatures;
   const auto response = run_.receivers[event.endpoint].respond(
-      mark->number, run_time{mark->intended - origin_}, now);
+      mark->number, run_time{mark->intended - origin_}, now,
+      request.body.size() > size_limit_);
   if (event.requests++ == 0)
     event.first_attempt = now;
-  if (response.succeeded())
-    ++event.successes;
+  if (response.succeeded() && event.successes++ == 0)
+    event.arrived = now;
   return response;
+}
+
+bool model_server::has_wrong_address(std::size_t endpoint) {
+  const std::lock_guard guard{mutex_};
+  return endpoint < run_.receivers.size()
+         && run_.receivers[endpoint].has_wrong_address(
+             run_time{monotonic_now() - origin_});
 }
 
 void model_server::send(const model_response& response,

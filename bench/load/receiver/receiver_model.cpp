@@ -30,11 +30,18 @@ std::optional<receiver_kind> parse_receiver_kind(std::string_view name) {
 
 bool has_outage(receiver_kind kind) {
   return kind == receiver_kind::outage_503 || kind == receiver_kind::outage_500
-         || kind == receiver_kind::outage_hang;
+         || kind == receiver_kind::outage_hang
+         || kind == receiver_kind::maintenance
+         || kind == receiver_kind::wrong_dns;
+}
+
+bool rejects_payloads(receiver_kind kind) {
+  return kind == receiver_kind::bad_payloads
+         || kind == receiver_kind::size_rule;
 }
 
 model_response receiver_model::respond(std::uint64_t event, run_time published,
-                                       run_time now) {
+                                       run_time now, bool large_body) {
   switch (profile_.kind) {
   case receiver_kind::healthy:
     break;
@@ -65,8 +72,24 @@ model_response receiver_model::respond(std::uint64_t event, run_time published,
     break;
   case receiver_kind::dead:
     return {502, profile_.latency};
+  case receiver_kind::maintenance:
+    return fail_if(in_incident(now, profile_.outage), 405);
+  case receiver_kind::size_rule:
+    if (large_body)
+      incident_end_ = std::max(published, incident_end_.value_or(published));
+    return fail_if(large_body, 403);
+  case receiver_kind::wrong_dns:
+    // Drops the pooled connections, since only a new one needs a lookup.
+    if (in_incident(now, profile_.outage))
+      return {0};
+    break;
   }
   return {.delay = profile_.latency};
+}
+
+bool receiver_model::has_wrong_address(run_time now) {
+  return profile_.kind == receiver_kind::wrong_dns
+         && in_incident(now, profile_.outage);
 }
 
 bool receiver_model::in_incident(run_time now, run_time length) {

@@ -25,16 +25,24 @@ enum class receiver_kind : std::uint8_t {
   outage_500,
   outage_hang,
   dead,
+  maintenance,
+  size_rule,
+  wrong_dns,
 };
 
 /// Indexed by `receiver_kind`.
-inline constexpr std::array<std::string_view, 13> receiver_kind_names{
-    "healthy",    "blip",        "blip-errors", "errors",   "bad-payloads",
-    "auth-blip",  "rate-limit",  "retry-after", "overload", "outage-503",
-    "outage-500", "outage-hang", "dead"};
+inline constexpr std::array<std::string_view, 16> receiver_kind_names{
+    "healthy",      "blip",        "blip-errors", "errors",
+    "bad-payloads", "auth-blip",   "rate-limit",  "retry-after",
+    "overload",     "outage-503",  "outage-500",  "outage-hang",
+    "dead",         "maintenance", "size-rule",   "wrong-dns"};
+/// The default mix has the first so many kinds. The others need `--kinds`.
+inline constexpr std::size_t default_kind_count = 13;
 
 std::optional<receiver_kind> parse_receiver_kind(std::string_view name);
 bool has_outage(receiver_kind kind);
+/// Whether it fails certain payloads, and accepts the others at any time.
+bool rejects_payloads(receiver_kind kind);
 
 /// Time since the first event of a run was due.
 using run_time = std::chrono::microseconds;
@@ -49,6 +57,8 @@ struct receiver_profile {
   run_time incident_from{0};
   std::chrono::milliseconds outage{0};
   std::uint64_t seed = 0;
+  /// The events that are too large for a `size_rule`.
+  std::set<std::uint64_t> large_events = {};
 };
 
 struct model_response {
@@ -66,11 +76,15 @@ public:
       : profile_{profile}, random_{profile.seed} {}
 
   /// `now` must not decrease from one call to the next.
-  model_response respond(std::uint64_t event, run_time published, run_time now);
+  model_response respond(std::uint64_t event, run_time published, run_time now,
+                         bool large_body = false);
+  /// For a lookup of its host name, which counts as a request.
+  bool has_wrong_address(run_time now);
 
   const receiver_profile& profile() const { return profile_; }
   bool is_bad_payload(std::uint64_t event) const {
-    return bad_payloads_.contains(event);
+    return bad_payloads_.contains(event)
+           || profile_.large_events.contains(event);
   }
   /// Empty until the incident starts, and for kinds that have none.
   std::optional<run_time> incident_end() const { return incident_end_; }

@@ -23,12 +23,16 @@ struct kind_result {
   std::uint64_t good_dead_lettered = 0;
   std::uint64_t bad_dead_lettered = 0;
   std::uint64_t lost = 0;
+  std::uint64_t good_missing = 0; ///< good events that are pending or lost
   std::uint64_t duplicates = 0;
   std::uint64_t out_of_order = 0;
   /// Of the slowest endpoint; empty when none had an incident.
   std::optional<std::chrono::microseconds> resume;
   /// Likewise. A lower bound when events are unattempted.
   std::optional<std::chrono::microseconds> recovery;
+  /// Of the slowest good event; empty when no endpoint had an incident. A lower
+  /// bound when good events are missing.
+  std::optional<std::chrono::microseconds> arrival;
 
   double on_time_percent() const {
     return events == 0 ? 100

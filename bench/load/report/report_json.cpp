@@ -62,7 +62,9 @@ json kind_json(const kind_result& one) {
           {"bad_dead_lettered", one.bad_dead_lettered},
           {"lost", one.lost},
           {"resume_us", microseconds(one.resume)},
-          {"recovery_us", microseconds(one.recovery)}};
+          {"recovery_us", microseconds(one.recovery)},
+          {"good_missing", one.good_missing},
+          {"arrival_us", microseconds(one.arrival)}};
 }
 
 json cost_json(const call_cost& cost) {

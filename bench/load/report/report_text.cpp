@@ -54,22 +54,25 @@ std::string phase_text(const bench_phase& phase) {
 }
 
 std::string kinds_text(const std::vector<kind_result>& kinds) {
-  constexpr auto row = "{:<12} {:>7} {:>10} {:>8} {:>9} {:>8} {:>8} {:>10}\n";
+  constexpr auto row =
+      "{:<12} {:>7} {:>10} {:>8} {:>9} {:>8} {:>8} {:>10} {:>9}\n";
   const auto seconds = [](const auto& time, bool lower_bound) {
     return time ? fmt::format("{}{:.2f} s", lower_bound ? ">" : "",
                               std::chrono::duration<double>(*time).count())
                 : "-";
   };
   std::string text = "\n";
-  text += fmt::format(row, "", "", "sent", "", "", "failed", "", "good dead-");
+  text += fmt::format(row, "", "", "sent", "", "", "failed", "", "good dead-",
+                      "latest");
   text += fmt::format(row, "kind", "events", "within 2 s", "resume", "recovery",
-                      "requests", "pending", "lettered");
+                      "requests", "pending", "lettered", "arrival");
   for (const auto& one : kinds)
     text += fmt::format(
         row, one.kind, one.events,
         one.events > 0 ? fmt::format("{:.2f} %", one.on_time_percent()) : "-",
         seconds(one.resume, false), seconds(one.recovery, one.unattempted > 0),
-        one.failed_requests, one.pending, one.good_dead_lettered);
+        one.failed_requests, one.pending, one.good_dead_lettered,
+        seconds(one.arrival, one.good_missing > 0));
   return text;
 }
 

@@ -3,6 +3,7 @@
 #include "bench/load/producer/steady_load.hpp"
 #include "bench/load/receiver/model_server.hpp"
 #include "bench/load/report/progress.hpp"
+#include "core/profile.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -14,13 +15,20 @@ namespace {
 using namespace std::chrono_literals;
 
 void add_model_endpoints(bench_stage& stage, const realistic_plan& plan,
-                         const model_server& server) {
+                         const model_server& server,
+                         const std::string& profile) {
   const auto& tenants = bench_stage::tenants();
   std::vector<endpoint_group> groups(plan.receivers.size());
-  for (std::size_t i = 0; i < groups.size(); ++i)
-    groups[i] = {.tenant = tenants[i % tenants.size()],
-                 .url = server.url(i),
-                 .fifo = plan.receivers[i].fifo};
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    auto& group = groups[i];
+    group.tenant = tenants[i % tenants.size()];
+    group.url = server.url(i);
+    group.fields.ordering = plan.receivers[i].fifo ? "fifo" : "none";
+    if (!profile.empty()) {
+      group.fields.profile = profile;
+      apply_profile(group.fields, built_in_profiles().at(profile));
+    }
+  }
   stage.add_endpoints(groups);
 }
 
@@ -38,6 +46,8 @@ void report_options(const realistic_options& options, bench_report& report) {
                           fmt::format("{}ms", options.latency->count()));
   if (options.fifo)
     settings.emplace_back("ordering", *options.fifo ? "fifo" : "none");
+  if (!options.profile.empty())
+    settings.emplace_back("profile", options.profile);
   std::vector<std::string_view> kinds;
   kinds.reserve(options.kinds.size());
   for (const auto kind : options.kinds)
@@ -53,6 +63,9 @@ steady_options planned_load(const bench_stage& stage,
   const auto targets = stage.targets();
   for (const auto endpoint : plan.endpoint_of)
     load.targets.push_back(targets[endpoint]);
+  for (const auto& receiver : plan.receivers)
+    for (const auto event : receiver.large_events)
+      load.targets[event].large = true;
   load.rate = options.rate;
   load.duration = options.duration;
   load.warm_up = 0ms;
@@ -106,7 +119,19 @@ bench_phase overall_phase(const run_record& run, const load_tally& tally) {
   return phase;
 }
 
-void check_results(const run_record& run, double min_on_time,
+void check_arrival(const kind_result& one, std::chrono::milliseconds limit,
+                   bench_report& report) {
+  if (!one.arrival)
+    return;
+  using seconds = std::chrono::duration<double>;
+  report.verdicts.push_back(
+      {fmt::format("every good event arrives within {:g} s",
+                   seconds{limit}.count()),
+       one.kind, seconds{*one.arrival}.count(),
+       *one.arrival <= limit && one.good_missing == 0});
+}
+
+void check_results(const run_record& run, const realistic_options& options,
                    bench_report& report) {
   const auto expect_none = [&](std::uint64_t count, const std::string& what) {
     if (count > 0)
@@ -114,18 +139,23 @@ void check_results(const run_record& run, double min_on_time,
   };
   expect_none(run.bad_signatures, "invalid signatures");
   expect_none(run.unknown_requests, "requests that match no event");
+  expect_none(run.blocked_connections, "connections to a blocked address");
+  const auto min_on_time = options.min_on_time;
+  const bool limits_arrival = options.max_arrival > 0ms;
   for (const auto& one : report.kinds) {
     expect_none(one.lost, one.kind + ": lost events");
     expect_none(one.duplicates, one.kind + ": duplicate deliveries");
     expect_none(one.out_of_order, one.kind + ": first attempts out of order");
-    if (min_on_time <= 0)
-      continue;
-    report.verdicts.push_back(
-        {fmt::format("first attempts within 2 s >= {:g} %", min_on_time),
-         one.kind, one.on_time_percent(),
-         one.on_time_percent() >= min_on_time});
-    expect_none(one.good_dead_lettered,
-                one.kind + ": good events dead-lettered");
+    if (min_on_time > 0)
+      report.verdicts.push_back(
+          {fmt::format("first attempts within 2 s >= {:g} %", min_on_time),
+           one.kind, one.on_time_percent(),
+           one.on_time_percent() >= min_on_time});
+    if (limits_arrival)
+      check_arrival(one, options.max_arrival, report);
+    if (min_on_time > 0 || limits_arrival)
+      expect_none(one.good_dead_lettered,
+                  one.kind + ": good events dead-lettered");
   }
 }
 
@@ -139,8 +169,11 @@ bench_report bench_realistic(bench_stage& stage,
                              const realistic_options& options) {
   raise_file_limit();
   const auto plan = plan_realistic(options);
-  model_server server{plan, stage.options().verify_every};
-  add_model_endpoints(stage, plan, server);
+  model_server server{plan, stage.options().verify_every,
+                      stage.options().payload};
+  if (const auto* dns = server.dns())
+    stage.use_name_server(dns->port());
+  add_model_endpoints(stage, plan, server, options.profile);
   auto report = stage.start_report("realistic");
   report_options(options, report);
   stage.start_at_work();
@@ -155,6 +188,8 @@ bench_report bench_realistic(bench_stage& stage,
 
   auto run = server.record();
   run.end = end;
+  if (const auto* dns = server.dns())
+    run.blocked_connections = dns->take_wrong_connections();
   record_publishing(load, options.rate, run);
   record_undelivered(stage, run);
   auto& phase = report.phases.emplace_back(overall_phase(run, load.tally()));
@@ -165,7 +200,7 @@ bench_report bench_realistic(bench_stage& stage,
           stage.database().since(stage.endpoint_ids(), 0).sent));
   report.kinds = tally_by_kind(run);
   judge_load(load.tally(), "publishing", report);
-  check_results(run, options.min_on_time, report);
+  check_results(run, options, report);
   stage.database().forget(stage.endpoint_ids());
   return report;
 }

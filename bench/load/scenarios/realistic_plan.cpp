@@ -16,6 +16,8 @@ using namespace std::chrono_literals;
 constexpr long long max_planned_events = 2'000'000;
 constexpr double default_max_in_flight = 32;
 constexpr double max_utilisation = 0.5;
+constexpr int large_runs = 3;
+constexpr std::size_t large_run_length = 40;
 
 void require_option(bool valid, const std::string& error) {
   if (!valid)
@@ -28,8 +30,8 @@ receiver_kind kind_of_endpoint(const realistic_options& options,
     return options.kinds[endpoint % options.kinds.size()];
   if (endpoint % 2 == 0)
     return receiver_kind::healthy;
-  return static_cast<receiver_kind>(
-      1 + endpoint / 2 % (receiver_kind_names.size() - 1));
+  return static_cast<receiver_kind>(1
+                                    + endpoint / 2 % (default_kind_count - 1));
 }
 
 receiver_profile draw_profile(const realistic_options& options,
@@ -88,6 +90,33 @@ std::vector<double> split_load(const realistic_options& options,
   return loads;
 }
 
+/// The runs start a quarter of the duration apart. Each ends after half of that
+/// at the latest, so that an endpoint with little traffic has good events too.
+void plan_large_events(const realistic_options& options, realistic_plan& plan) {
+  const auto interval = run_time{options.duration} / (large_runs + 1);
+  const auto first_event_from = [&](run_time time) {
+    const auto seconds = std::chrono::duration<double>(time).count();
+    return std::min(plan.endpoint_of.size(), static_cast<std::size_t>(std::ceil(
+                                                 seconds * options.rate)));
+  };
+  for (std::size_t i = 0; i < plan.receivers.size(); ++i) {
+    auto& receiver = plan.receivers[i];
+    if (receiver.kind != receiver_kind::size_rule)
+      continue;
+    for (int run = 0; run < large_runs; ++run) {
+      const auto start = receiver.incident_from + run * interval;
+      const auto end = first_event_from(start + interval / 2);
+      auto left = large_run_length;
+      for (auto event = first_event_from(start); event < end && left > 0;
+           ++event)
+        if (plan.endpoint_of[event] == i) {
+          receiver.large_events.insert(event);
+          --left;
+        }
+    }
+  }
+}
+
 } // namespace
 
 realistic_plan plan_realistic(const realistic_options& options) {
@@ -119,6 +148,7 @@ realistic_plan plan_realistic(const realistic_options& options) {
   plan.endpoint_of.resize(static_cast<std::size_t>(events));
   for (auto& endpoint : plan.endpoint_of)
     endpoint = pick(random);
+  plan_large_events(options, plan);
   return plan;
 }
 

@@ -3,6 +3,7 @@
 #include "bench/load/receiver/receiver_model.hpp"
 
 #include <cstddef>
+#include <string>
 #include <vector>
 
 namespace postrider::app {
@@ -10,8 +11,10 @@ namespace postrider::app {
 struct realistic_options {
   std::uint64_t seed = 1;
   std::size_t endpoints = 1'000;
-  /// Assigned round-robin. Empty: half are healthy, the rest split evenly.
+  /// Assigned round-robin. Empty: half are healthy, the rest split evenly
+  /// over the default kinds.
   std::vector<receiver_kind> kinds;
+  std::string profile; ///< a built-in one, of every endpoint; empty: none
   double rate = 1'000; ///< events per second over all endpoints
   double skew = 1;     ///< Zipf exponent
   /// Empty: `fifo`, except for `overload`, which needs concurrent requests.
@@ -22,6 +25,7 @@ struct realistic_options {
   std::chrono::milliseconds outage{20'000};
   std::chrono::milliseconds drain{10'000};
   double min_on_time = 0; ///< percent; 0: report only
+  std::chrono::milliseconds max_arrival{0}; ///< 0: report only
 };
 
 /// The receivers and traffic of one run. Equal options give equal plans.

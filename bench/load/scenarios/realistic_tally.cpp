@@ -30,14 +30,23 @@ void tally_event(const event_record& event, bool bad_payload, kind_result& to) {
     ++to.delivered;
   else
     ++(event.pending ? to.pending : to.lost);
+  if (!bad_payload && !event.dead_lettered && event.successes == 0)
+    ++to.good_missing;
 }
 
 /// Concurrent publishes have no order, so an event counts as overtaken only by
 /// one that was published after it had been accepted.
-void tally_order(const attempt_order& events, kind_result& to) {
+void tally_order(const attempt_order& events, const receiver_model& receiver,
+                 kind_result& to) {
+  // The receiver does not see a first attempt that was blocked.
+  const auto all_seen_from =
+      receiver.profile().kind == receiver_kind::wrong_dns
+          ? receiver.incident_end().value_or(run_time::min())
+          : run_time::min();
   run_time newest{0};
   for (const auto* event : events) {
-    if (event->first_attempt && event->accepted < newest)
+    if (event->first_attempt && event->accepted < newest
+        && event->published >= all_seen_from)
       ++to.out_of_order;
     newest = std::max(newest, event->published);
   }
@@ -63,6 +72,18 @@ void tally_recovery(const attempt_order& events, run_time incident_end,
   to.recovery = std::max(recovery, resume);
 }
 
+void tally_arrival(const event_record& event, const receiver_model& receiver,
+                   run_time run_end, kind_result& to) {
+  const auto incident_end = receiver.incident_end();
+  if (!incident_end || event.dead_lettered)
+    return;
+  const auto acceptable_from = rejects_payloads(receiver.profile().kind)
+                                   ? event.published
+                                   : std::max(event.published, *incident_end);
+  to.arrival = std::max(to.arrival.value_or(run_time{0}),
+                        event.arrived.value_or(run_end) - acceptable_from);
+}
+
 } // namespace
 
 std::vector<kind_result> tally_by_kind(const run_record& run) {
@@ -78,7 +99,10 @@ std::vector<kind_result> tally_by_kind(const run_record& run) {
     if (!event.accepted)
       continue;
     const auto& receiver = run.receivers[event.endpoint];
-    tally_event(event, receiver.is_bad_payload(number), result_of(receiver));
+    const bool bad_payload = receiver.is_bad_payload(number);
+    tally_event(event, bad_payload, result_of(receiver));
+    if (!bad_payload)
+      tally_arrival(event, receiver, run.end, result_of(receiver));
     by_endpoint[event.endpoint].push_back(&event);
   }
   for (std::size_t i = 0; i < run.receivers.size(); ++i) {
@@ -91,7 +115,7 @@ std::vector<kind_result> tally_by_kind(const run_record& run) {
     auto& result = result_of(receiver);
     ++result.endpoints;
     if (receiver.profile().fifo)
-      tally_order(events, result);
+      tally_order(events, receiver, result);
     if (const auto end = receiver.incident_end())
       tally_recovery(events, *end, run.end, result);
   }

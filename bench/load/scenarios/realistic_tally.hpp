@@ -18,6 +18,7 @@ struct event_record {
   std::uint32_t successes = 0;
   bool pending = false;
   bool dead_lettered = false;
+  std::optional<run_time> arrived = {}; ///< its first successful request
 };
 
 struct run_record {
@@ -26,6 +27,7 @@ struct run_record {
   run_time end{0};
   std::uint64_t bad_signatures = 0;
   std::uint64_t unknown_requests = 0;
+  std::uint64_t blocked_connections = 0; ///< that reached the wrong address
 };
 
 /// One result for each kind that has an endpoint. Counts accepted events only.
