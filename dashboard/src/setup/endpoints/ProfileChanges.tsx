@@ -6,7 +6,8 @@ import type { Field, Values } from "../form/fields";
 function shown(field: Field | undefined, value = ""): string {
   if (field?.kind === "check") return value ? "on" : "off";
   // Its own field has the whole text.
-  if (field?.kind === "json" && value.length > 100)
+  const isLong = field?.kind === "json" || field?.name === "ca_certificate";
+  if (isLong && value.length > 100)
     return `${value.replace(/\s+/g, " ").slice(0, 60)}…`;
   return field?.options?.[value] ?? (value || "not set");
 }

@@ -11,11 +11,11 @@ import type { TargetKind } from "./model";
 
 export const sections = {
   Filter: "Deliver only events whose content matches",
-  Authentication: "Credentials and a client certificate",
+  Authentication: "Credentials and certificates",
   Message: "Body format, headers and signature",
   Template: "Method, and headers and body built from the event",
   Ordering: "Which events wait for each other",
-  Retries: "Schedule and circuit breaker",
+  Retries: "Statuses, schedule and circuit breaker",
   Limits: "Rate, concurrency and timeouts",
   Batches: "Several events in one request",
   Migration: "Your own id, and a profile of settings",
@@ -156,6 +156,12 @@ const authentication = (kind: TargetKind, values: Values): Field[] => [
     kind: "lines",
     hint: "In PEM format. It is encrypted and never shown again.",
   }),
+  {
+    name: "ca_certificate",
+    label: "Certificate authority",
+    kind: "lines",
+    hint: "In PEM format, if the receiver's certificate is self-signed or from a private authority. It is trusted for this endpoint only.",
+  },
 ];
 
 const message = (isNew: boolean): Field[] => [
@@ -247,10 +253,20 @@ const retries = (kind: TargetKind): Field[] => [
     shortField("retry_statuses", "Statuses to retry", {
       placeholder: "404,408,425,429,5xx",
     }),
+    shortField("success_statuses", "Statuses that count as success", {
+      placeholder: "2xx",
+      hint: "Such as 2xx,302. Every 2xx always counts, and redirects are never followed.",
+    }),
   ),
   shortField("health_policy", "Circuit breaker policy", {
     placeholder: "default",
   }),
+  {
+    name: "retry_any_error",
+    label: "Retry after any error",
+    kind: "check",
+    hint: "Also when no request could be sent, such as after a blocked address or a template failure.",
+  },
 ];
 
 const limits = (kind: TargetKind): Field[] => [
