@@ -8,6 +8,7 @@
 #include "core/endpoint_field_table.hpp"
 #include "core/event_key.hpp"
 #include "core/http/header_names.hpp"
+#include "core/http/redirect.hpp"
 #include "core/http/url.hpp"
 #include "core/payload_lifetime.hpp"
 
@@ -231,8 +232,8 @@ void write_attempt(json_writer& out, const store::attempt_row& row) {
   out.key("status_code");
   row.status ? out.number(*row.status) : out.null();
   out.text_if("error", row.error);
-  if (!row.status)
-    out.text_if("detail", row.response);
+  const auto response = split_stored_response(row.status, row.response);
+  out.text_if("detail", response.detail);
   out.key("final").boolean(row.final);
   if (row.reason != end_reason::none)
     out.key("reason").string(to_string(row.reason));
@@ -242,7 +243,7 @@ void write_attempt(json_writer& out, const store::attempt_row& row) {
   out.text_if("node", row.node);
   out.text_if("origin", origin_of(row.url));
   out.key("response").begin_object();
-  out.key("body_excerpt").string(row.status ? row.response : "");
+  out.key("body_excerpt").string(response.body);
   out.end_object().end_object();
 }
 

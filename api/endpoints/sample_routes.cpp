@@ -6,6 +6,7 @@
 #include "api/openapi/bodies.hpp"
 #include "api/routes.hpp"
 #include "core/http/echoed_secrets.hpp"
+#include "core/http/redirect.hpp"
 #include "store/catalog/fresh_id.hpp"
 #include "targets/http/wire.hpp"
 
@@ -50,7 +51,7 @@ void write_result(json_writer& out, const sample_request& sent,
   out.key("status_code");
   result.status ? out.number(*result.status) : out.null();
   out.text_if("error", to_string(result.error));
-  out.text_if("detail", shown.detail);
+  out.text_if("detail", arrived ? shown.detail : failure_detail(shown));
   if (!arrived)
     out.key("would_retry").boolean(is_retried(judged, sent.to->retry));
   out.key("duration_ms").number(result.timings.total.count());
@@ -97,7 +98,8 @@ const shape sample_result{
      {"outcome", one_of({"succeeded", "failed"}), "", always},
      {"status_code", or_null(a_count), "", always},
      {"error", a_text, "Error code, if no HTTP status was received."},
-     {"detail", a_text, ""},
+     {"detail", a_text,
+      "Human-readable explanation of `error`, or a redirect's `Location`."},
      {"would_retry", a_flag,
       "On failure, whether a real delivery would be retried."},
      {"duration_ms", a_count, "", always},

@@ -7,6 +7,7 @@
 #include "core/crypto/signature.hpp"
 #include "core/destination.hpp"
 #include "core/event_key.hpp"
+#include "core/http/redirect.hpp"
 #include "core/json/json_text.hpp"
 #include "core/public_id.hpp"
 #include "core/svix_id.hpp"
@@ -163,7 +164,9 @@ void show_attempt(json_writer& out, const store::attempt_row& row,
                                          : endpoint_public_id(row.endpoint));
   out.key("msgId").string(event_public_id(row.event));
   out.key("url").string(origin_of(row.url));
-  out.key("response").string(options.with_content ? row.response : "");
+  const auto response = split_stored_response(row.status, row.response);
+  const auto text = row.status ? response.body : response.detail;
+  out.key("response").string(options.with_content ? text : "");
   out.key("responseStatusCode").number(row.status.value_or(0));
   out.key("responseDurationMs").number(row.duration.count());
   write_status(out, row.outcome, options);

@@ -18,7 +18,12 @@ constexpr std::size_t shortest_custom_value = 16;
 
 void mask_echoed_secrets(attempt_result& result, const endpoint& to,
                          std::span<const event_ptr> events) {
-  if (result.body_excerpt.empty() && result.detail.empty())
+  const auto location =
+      std::ranges::find_if(result.headers, [](const header& field) {
+        return same_header_name(field.name, "location");
+      });
+  const bool has_location = location != result.headers.end();
+  if (result.body_excerpt.empty() && result.detail.empty() && !has_location)
     return;
   std::vector<std::string> keys;
   for (const auto& key : to.keys)
@@ -38,6 +43,8 @@ void mask_echoed_secrets(attempt_result& result, const endpoint& to,
         if (is_secret_header(field.name))
           std::ranges::copy(secret_parts(field.value),
                             std::back_inserter(secrets));
+  if (has_location)
+    redact(location->value, secrets);
   redact(result.body_excerpt, secrets);
   redact(result.detail, std::move(secrets));
 }

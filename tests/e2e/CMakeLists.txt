@@ -19,12 +19,13 @@ set(sources main_job_test.cpp order_test.cpp late_commit_test.cpp
     circuit_breaker_test.cpp
     reload_test.cpp replay_test.cpp retention_test.cpp sample_test.cpp
     stats_test.cpp tenant_removal_test.cpp wait_test.cpp withdrawal_test.cpp
+    redirect_test.cpp
     wrong_key_test.cpp egress_test.cpp daily_bytes_test.cpp)
 postrider_test(e2e_test UNITE LABEL e2e SOURCES ${sources}
   LIBRARIES postrider_e2e_support PkgConfig::PQXX nlohmann_json::nlohmann_json)
 postrider_test_over_http2(e2e_test LABEL e2e
   TESTS OddResponses.That* Retry.What* Retry.A2xx* Retry.RetryAfterPushes*
-    HealthCases.EveryStatus* HealthCases.AHangingReceiver*)
+    HealthCases.EveryStatus* HealthCases.AHangingReceiver* Redirect.*)
 
 # What those who watch a node see of it.
 postrider_test(watch_test UNITE LABEL e2e

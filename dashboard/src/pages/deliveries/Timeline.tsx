@@ -6,7 +6,7 @@ import type { Attempt, Delivery } from "../../api/types";
 import { toneOf } from "../../components/Badge";
 import { Code, Headers } from "../../components/Code";
 import { Icon } from "../../components/Icon";
-import { Load } from "../../components/States";
+import { Load, sentence } from "../../components/States";
 import { Time } from "../../components/Time";
 import { describeEndReason, describeResult } from "../../lib/explanations";
 import { formatMillis, humanize } from "../../lib/format";
@@ -33,7 +33,9 @@ function Exchange({ attempt }: { attempt: Attempt }): VNode {
   const request = useResource<Request>(
     attempt.sent ? path`/v1/attempts/${attempt.id}/request` : null,
   );
-  const body = attempt.response.body_excerpt || attempt.detail;
+  const body = attempt.status_code
+    ? attempt.response.body_excerpt
+    : attempt.detail;
   if (!attempt.sent)
     return (
       <p class="muted">
@@ -67,6 +69,9 @@ function Exchange({ attempt }: { attempt: Attempt }): VNode {
       <div class="exchange">
         <strong>Response</strong>
         <code>{resultOf(attempt)}</code>
+        {!!attempt.status_code && attempt.detail && (
+          <Code text={sentence(attempt.detail)} label="Redirect" />
+        )}
         {body ? (
           <Code
             text={body}
