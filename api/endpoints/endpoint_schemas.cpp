@@ -194,7 +194,9 @@ const shape secret_change_body{
      {"scheme", one_of({"v1", "v1a"}),
       "The signature scheme whose key to rotate. Defaults to `v1`."},
      {"grace_seconds", whole_number(0, 30 * 24 * 3600),
-      "How long previous secrets remain active. Defaults to one day."}}};
+      "How long previous secrets remain active. Defaults to one day."},
+     {"dry_run", a_flag,
+      "Only return `secrets` and `warnings` as they would be."}}};
 
 const shape reason_body{"Reason",
                         "",

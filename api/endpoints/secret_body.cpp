@@ -87,6 +87,7 @@ std::variant<rotation, problem> read_rotation(const call& request) {
         if (const auto grace =
                 body.whole_seconds("grace_seconds", longest_grace))
           out.grace = std::chrono::seconds{*grace};
+        out.dry_run = body.flag("dry_run").value_or(false);
         return out;
       });
 }

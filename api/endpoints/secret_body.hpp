@@ -33,6 +33,7 @@ struct rotation {
   store::any_signing_key fresh; ///< the caller's, or a new one
   /// How long the secrets before it go on signing.
   std::chrono::seconds grace = std::chrono::hours{24};
+  bool dry_run = false;
 };
 std::variant<rotation, problem> read_rotation(const call& request);
 

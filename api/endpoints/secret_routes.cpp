@@ -1,8 +1,10 @@
 #include "api/common/etag.hpp"
 #include "api/common/rfc3339.hpp"
+#include "api/common/warnings.hpp"
 #include "api/endpoints/endpoint_answer.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/openapi/bodies.hpp"
+#include "api/openapi/components.hpp"
 #include "api/routes.hpp"
 #include "store/catalog/endpoints/secrets.hpp"
 
@@ -41,19 +43,32 @@ shown(const store::any_signing_key& key) {
   return {"secret", std::get<signing_key>(key).text()};
 }
 
-void answer_rotated(call& to, const store::secret_rotation& done) {
-  json_writer out;
-  const auto [name, text] = shown(done.stored);
-  out.begin_object();
-  out.key(name).string(text);
+void write_rotation(json_writer& out, const store::secret_rotation& done) {
   out.key("secrets").begin_array();
   for (const auto& one : done.live) {
     out.begin_object();
     write_times(out, one);
     out.end_object();
   }
-  out.end_array().end_object();
+  out.end_array();
+  write_warnings(out, done.warnings);
+}
+
+void answer_rotated(call& to, const store::secret_rotation& done) {
+  json_writer out;
+  const auto [name, text] = shown(done.stored);
+  out.begin_object().key(name).string(text);
+  write_rotation(out, done);
+  out.end_object();
   answer_json(to, 200, std::move(out), {{"ETag", etag_of(done.version)}});
+}
+
+void answer_preview(call& to, const store::secret_rotation& done) {
+  json_writer out;
+  out.begin_object();
+  write_rotation(out, done);
+  out.end_object();
+  answer_json(to, 200, std::move(out));
 }
 
 /// The newest one by itself, for whom one is enough, and all that live.
@@ -116,8 +131,11 @@ void rotate_secret(call_ptr request) {
             [id = *id, to = std::get<rotation>(std::move(read)),
              version = std::get<0>(wanted)](call& of, store::catalog& db) {
               using verdict = store::secret_rotation::verdict;
-              const auto done =
-                  store::rotate_secret(db, id, to.fresh, to.grace, version);
+              const auto done = to.dry_run
+                                    ? store::preview_rotation(db, id, to.fresh,
+                                                              to.grace, version)
+                                    : store::rotate_secret(db, id, to.fresh,
+                                                           to.grace, version);
               switch (done.what) {
               case verdict::no_endpoint:
                 return answer(of, no_endpoint());
@@ -131,6 +149,8 @@ void rotate_secret(call_ptr request) {
               case verdict::rotated:
                 break;
               }
+              if (to.dry_run)
+                return answer_preview(of, done);
               of.on->engine.changed();
               answer_rotated(of, done);
             });
@@ -163,7 +183,11 @@ const shape rotated_secret{
      {"secrets",
       list_of(object_of({{"created_at", a_time, "", always},
                          {"expires_at", or_null(a_time), "", always}})),
-      "All active keys, newest first.", always}}};
+      "All active keys, newest first.", always},
+     {"warnings", list_of(one_fault()),
+      "Headers with only one signature, which switch to the new secret at "
+      "once (`no_grace_period`) or when the grace period ends "
+      "(`new_secret_delayed`)."}}};
 
 } // namespace
 
@@ -187,7 +211,8 @@ std::vector<route> secret_routes() {
            .id = "rotate_secret",
            .summary = "Rotate an endpoint's signing secret",
            .about = "Previous secrets remain active for a grace period so that "
-                    "receivers can migrate.",
+                    "receivers can migrate, unless the signature scheme "
+                    "carries only one signature.",
            .body = &secret_change_body,
            .body_restricts = true,
            .example = R"({"grace_seconds":3600})",

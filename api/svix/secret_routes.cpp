@@ -1,3 +1,4 @@
+#include "api/common/warnings.hpp"
 #include "api/endpoints/secret_body.hpp"
 #include "api/routes.hpp"
 #include "api/svix/endpoint_body.hpp"
@@ -40,12 +41,15 @@ store::any_signing_key generate_key_for(const store::endpoint_row& row) {
 }
 
 /// Of an Ed25519 key only the public half is shown.
-void answer_secret(call& to, const store::any_signing_key& key) {
+void answer_secret(call& to, const store::any_signing_key& key,
+                   const std::vector<fault>& warnings = {}) {
   const auto* pair = std::get_if<ed25519_key>(&key);
   const auto text =
       pair ? pair->public_text() : std::get<signing_key>(key).text();
   json_writer out;
-  out.begin_object().key("key").string(text).end_object();
+  out.begin_object().key("key").string(text);
+  write_warnings(out, warnings);
+  out.end_object();
   answer_json(to, 200, std::move(out));
 }
 
@@ -89,7 +93,8 @@ void rotate_secret(call_ptr request) {
                                 "the endpoint has too many active secrets: "
                                 "wait for the oldest to expire"});
     of.on->engine.changed();
-    expects_rotated_secret(of) ? answer_secret(of, key) : answer_no_content(of);
+    expects_rotated_secret(of) ? answer_secret(of, key, done.warnings)
+                               : answer_no_content(of);
   });
 }
 

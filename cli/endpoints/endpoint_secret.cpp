@@ -1,5 +1,8 @@
 #include "cli/client/client_command.hpp"
+#include "cli/client/print_saved.hpp"
 #include "cli/listen/signing_secret.hpp"
+
+#include <nlohmann/json.hpp>
 
 #include <chrono>
 
@@ -12,6 +15,7 @@ using std::chrono::seconds;
 struct rotate_options : get_options {
   std::chrono::milliseconds grace = std::chrono::hours{24};
   bool at_once = false;
+  bool dry_run = false;
   std::string secret_file;
   std::string scheme = "v1";
 };
@@ -27,13 +31,18 @@ int rotate(const rotate_options& options) {
   if (!options.secret_file.empty())
     out.key("secret").string(
         read_secret_line("--secret-file", options.secret_file));
+  if (options.dry_run)
+    out.key("dry_run").boolean(true);
   out.end_object();
   api_session api{options};
-  print_object(options, api.call("POST",
-                                 fmt::format("/v1/endpoints/{}/secret/rotate",
-                                             path_segment(options.id)),
-                                 out.take()));
-  if (options.secret_file.empty() && !options.quiet)
+  const auto rotated = api.call(
+      "POST",
+      fmt::format("/v1/endpoints/{}/secret/rotate", path_segment(options.id)),
+      out.take());
+  print_saved(options, rotated);
+  // A warning says itself when the receiver needs the secret.
+  if (options.secret_file.empty() && !options.quiet && !options.dry_run
+      && !nlohmann::json::parse(rotated).contains("warnings"))
     fmt::print(stderr, "give it to the receiver {}\n",
                options.at_once || options.grace.count() == 0
                    ? "now: the previous secrets have expired"
@@ -75,6 +84,8 @@ void add_endpoint_secret(CLI::App& endpoints, action& chosen) {
                    "Secret to rotate; v1a is the Ed25519 key pair")
       ->check(one_of({"v1", "v1a"}))
       ->type_name("SCHEME");
+  rotating->add_flag("--dry-run", given->dry_run,
+                     "Show expiry times and warnings without rotating");
 }
 
 } // namespace postrider::app

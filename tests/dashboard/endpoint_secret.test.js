@@ -109,6 +109,26 @@ await dashboardSuite(async ({ node, receiver, test }) => {
     );
   });
 
+  await test("warns before a rotation without a grace period", async ({
+    page,
+    open,
+  }) => {
+    const { id } = await node.call("POST", "/v1/endpoints", {
+      tenant: "acme",
+      url: receiver.url("/github"),
+      types: ["none"],
+      signature: "github",
+    });
+    const warning = "X-Hub-Signature-256 carries only one signature";
+    await open(`/endpoints/${id}`);
+    await press(page, "Rotate secret");
+    await sees(page, warning);
+    await expectAccessible(page, "endpoint-rotate-warning");
+    await press(page, "Rotate");
+    await block(page, "New secret");
+    await sees(page, warning);
+  });
+
   await test("a read-only key sees only the public key", async ({
     page,
     open,

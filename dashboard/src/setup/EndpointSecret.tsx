@@ -1,6 +1,6 @@
 import { Eye, EyeOff, RefreshCw } from "lucide";
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { api } from "../api/client";
 import { useResource } from "../api/resource";
 import { useSession } from "../api/session";
@@ -9,13 +9,14 @@ import { DialogButton } from "../components/Buttons";
 import { Code } from "../components/Code";
 import { Icon } from "../components/Icon";
 import { Card } from "../components/Layout";
-import { Load } from "../components/States";
+import { Load, Notice } from "../components/States";
 import { Time } from "../components/Time";
 import { path } from "../lib/router";
 import { type EndpointDetails, mayChange } from "./endpoints/model";
 import { graceField } from "./form/common";
 import { when } from "./form/fields";
 import { FormDialog } from "./form/Forms";
+import type { Saved } from "./form/saved";
 import { useForm } from "./form/useForm";
 import { SecretDialog } from "./parts";
 
@@ -49,6 +50,31 @@ function Keys({ from, label }: { from: string; label: string }): VNode {
   );
 }
 
+function Warnings({ warnings }: Saved): VNode {
+  return (
+    <>
+      {warnings?.map(({ detail }) => (
+        <Notice key={detail} tone="warn" role="alert">
+          {detail}.
+        </Notice>
+      ))}
+    </>
+  );
+}
+
+/** What rotating the signing secret with a grace period would warn of. */
+function usePreview(base: string): Saved | null {
+  const [preview, setPreview] = useState<Saved | null>(null);
+  useEffect(() => {
+    const body = { dry_run: true };
+    // The rotation itself reports any error.
+    api<Saved>("POST", `${base}/secret/rotate`, { body }).then(setPreview, () =>
+      setPreview(null),
+    );
+  }, [base]);
+  return preview;
+}
+
 function RotateDialog(props: {
   base: string;
   ed25519: boolean;
@@ -68,7 +94,11 @@ function RotateDialog(props: {
       hint: "Leave it empty to have one generated.",
     },
   ]);
-  const [rotated, setRotated] = useState<Key | null>(null);
+  const [rotated, setRotated] = useState<(Key & Saved) | null>(null);
+  const preview = usePreview(props.base);
+  const { scheme, grace_seconds: grace } = form.values;
+  const warnings =
+    scheme === "v1" && grace !== "0" ? preview?.warnings : undefined;
   const save = async () => {
     const body = form.body();
     setRotated(await api("POST", `${props.base}/secret/rotate`, { body }));
@@ -79,18 +109,25 @@ function RotateDialog(props: {
       label={rotated.secret ? "New secret" : "New public key"}
       secret={rotated.secret ?? rotated.public_key ?? ""}
       close={props.close}
+      notice={<Warnings warnings={rotated.warnings} />}
     >
-      Give this to the receiver. Messages are signed with it from now on.
+      Give this to the receiver.
+      {!rotated.warnings && " Messages are signed with it from now on."}
     </SecretDialog>
   ) : (
     <FormDialog
       form={form}
       title="Rotate secret"
-      intro="While the old secret still works, Standard Webhooks messages carry both signatures, so the receiver can switch without downtime."
+      intro={
+        !preview?.warnings &&
+        "While the old secret still works, messages carry both signatures, so the receiver can switch without downtime."
+      }
       action="Rotate"
       save={save}
       close={props.close}
-    />
+    >
+      <Warnings warnings={warnings} />
+    </FormDialog>
   );
 }
 

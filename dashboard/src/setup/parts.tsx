@@ -30,6 +30,7 @@ export function SecretDialog(props: {
   secret: string;
   close: () => void;
   actions?: ComponentChildren;
+  notice?: ComponentChildren;
   children: ComponentChildren;
 }): VNode {
   return (
@@ -46,6 +47,7 @@ export function SecretDialog(props: {
         </>
       }
     >
+      {props.notice}
       <p>{props.children}</p>
       <Code raw text={props.secret} label={props.label} />
     </Dialog>

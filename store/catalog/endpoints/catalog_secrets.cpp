@@ -1,5 +1,6 @@
 #include "store/catalog/endpoints/catalog_secrets.hpp"
 
+#include "core/crypto/rotation.hpp"
 #include "core/public_id.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/endpoints/endpoint_access.hpp"
@@ -22,6 +23,12 @@ constexpr const char* forget_secrets_sql = R"(
 delete from postrider.endpoint_secret
 where endpoint = $1::int8 and kind = any($3::text[])
   and (expires_at <= now() or $2::int8 = 0))";
+
+constexpr const char* forget_oldest_sql = R"(
+delete from postrider.endpoint_secret
+where endpoint = $1::int8
+  and id = (select min(id) from postrider.endpoint_secret
+            where endpoint = $1::int8 and kind = any($2::text[])))";
 
 constexpr const char* end_sql = R"(
 update postrider.endpoint_secret
@@ -59,13 +66,17 @@ std::optional<any_signing_key> open_key(const secret_box& box, const uuid& id,
   return bytes ? signing_key_of(kind, *bytes) : std::nullopt;
 }
 
+signature_scheme scheme_or_default(const std::string& signature) {
+  const auto read = parse_signature_scheme(signature);
+  const auto* scheme = std::get_if<signature_scheme>(&read);
+  return scheme ? *scheme : signature_scheme{};
+}
+
 } // namespace
 
 std::variant<signing_key, std::string>
 adopt_secret(const std::string& signature, const signing_key& secret) {
-  const auto read = parse_signature_scheme(signature);
-  const auto* scheme = std::get_if<signature_scheme>(&read);
-  return (scheme ? *scheme : signature_scheme{}).adopt(secret);
+  return scheme_or_default(signature).adopt(secret);
 }
 
 std::optional<std::vector<live_secret>>
@@ -74,7 +85,7 @@ list_secrets(catalog& db, const uuid& id, bool asymmetric) {
   return db.state().link.run(
       [&](transaction& work) -> std::optional<std::vector<live_secret>> {
         const auto found = work.exec_params(
-            "select id, tenant from postrider.endpoint "
+            "select id, tenant, signature from postrider.endpoint "
             "where public_id = $1::uuid and deleted_at is null",
             to_string(id));
         if (found.empty())
@@ -84,6 +95,10 @@ list_secrets(catalog& db, const uuid& id, bool asymmetric) {
              work.exec_params(live_sql, found[0][0].as<std::int64_t>(),
                               kinds_with(asymmetric)))
           out.push_back({read_secret_row(row), open_key(*box, id, row)});
+        if (!asymmetric && out.size() > 1
+            && !honours_grace_period(
+                scheme_or_default(text_of(found[0]["signature"]))))
+          out.erase(out.begin() + 1, out.end());
         if (!asymmetric)
           note(work, db.state().by, "endpoint.secret_shown",
                endpoint_public_id(id), text_of(found[0]["tenant"]), {});
@@ -121,11 +136,22 @@ secret_rotation rotate_secret(catalog& db, transaction& work, const uuid& id,
     out.stored = std::get<signing_key>(adopted);
   }
   work.exec_params0(forget_secrets_sql, key, grace.count(), all);
+  const auto scheme = kind == kinds::v1a
+                          ? signature_scheme{}
+                          : scheme_or_default(text_of(found[0]["signature"]));
+  // Previous secrets that sign nothing are kept for their grace period, so that
+  // they sign again if `signature` is changed. They are not shown or counted.
+  const bool previous_sign = honours_grace_period(scheme);
   const auto before = work.exec_params(live_sql, key, all);
   if (std::ssize(before) >= secret_rotation::most) {
-    out.what = verdict::too_many;
-    return out;
+    if (previous_sign) {
+      out.what = verdict::too_many;
+      return out;
+    }
+    work.exec_params0(forget_oldest_sql, key, all);
   }
+  if (!before.empty()) // so there is a grace period
+    out.warnings = rotation_warnings(scheme);
   work.exec_params0(end_sql, key, grace.count(), all);
   add_signing_key({work, db.state().keys, key, id}, out.stored);
   out.version = work.exec_params1(touch_sql, key)[0].as<std::int64_t>();
@@ -133,7 +159,8 @@ secret_rotation rotate_secret(catalog& db, transaction& work, const uuid& id,
        text_of(found[0]["tenant"]),
        {"", fmt::format(R"({{"grace_seconds":{}}})", grace.count())});
   for (const auto& row : work.exec_params(live_sql, key, all))
-    out.live.push_back(read_secret_row(row));
+    if (previous_sign || out.live.empty())
+      out.live.push_back(read_secret_row(row));
   return out;
 }
 
@@ -143,6 +170,18 @@ secret_rotation rotate_secret(catalog& db, const uuid& id,
                               std::optional<std::int64_t> expected) {
   return db.state().link.run([&](transaction& work) {
     return rotate_secret(db, work, id, fresh, grace, expected);
+  });
+}
+
+secret_rotation preview_rotation(catalog& db, const uuid& id,
+                                 const any_signing_key& fresh,
+                                 std::chrono::seconds grace,
+                                 std::optional<std::int64_t> expected) {
+  return db.state().link.run([&](transaction& work) {
+    work.exec0("savepoint preview");
+    auto out = rotate_secret(db, work, id, fresh, grace, expected);
+    work.exec0("rollback to preview");
+    return out;
   });
 }
 

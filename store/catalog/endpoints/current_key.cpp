@@ -63,7 +63,10 @@ secret_rotation change_key_kind(catalog& db, transaction& work, const uuid& id,
   if (result.what == secret_rotation::verdict::rotated) {
     const auto filler = asymmetric ? any_signing_key{unshared_secret()}
                                    : any_signing_key{ed25519_key::make()};
-    result.what = rotate_secret(db, work, id, filler, grace, {}).what;
+    auto second = rotate_secret(db, work, id, filler, grace, {});
+    result.what = second.what;
+    if (asymmetric)
+      result.warnings = std::move(second.warnings);
   }
   if (result.what != secret_rotation::verdict::rotated) {
     work.exec0("rollback to key_kind");

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/json/faults.hpp"
 #include "core/model.hpp"
 #include "store/catalog/catalog.hpp"
 #include "store/catalog/deliveries/operations.hpp"
@@ -44,6 +45,7 @@ struct secret_rotation {
   std::vector<secret_row> live; ///< newest first
   any_signing_key stored;       ///< the new key
   std::string refusal;          ///< explains `no_room_for_text`
+  std::vector<api::fault> warnings; ///< see `rotation_warnings`
 };
 
 /// Gives it a newest secret; those before it sign for `grace` more, or no
@@ -52,6 +54,11 @@ secret_rotation rotate_secret(catalog& db, const uuid& id,
                               const any_signing_key& fresh,
                               std::chrono::seconds grace,
                               std::optional<std::int64_t> expected);
+/// What `rotate_secret` would return. Changes nothing.
+secret_rotation preview_rotation(catalog& db, const uuid& id,
+                                 const any_signing_key& fresh,
+                                 std::chrono::seconds grace,
+                                 std::optional<std::int64_t> expected);
 /// Those that sign for `v1a`, or the others; newest first. Nothing when there
 /// is no such endpoint.
 std::optional<std::vector<live_secret>>
