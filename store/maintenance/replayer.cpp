@@ -4,6 +4,7 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/dead_letter_chunk.hpp"
 #include "store/catalog/deliveries/missed_query.hpp"
+#include "store/catalog/deliveries/replay_pacing.hpp"
 #include "store/catalog/deliveries/replay_query.hpp"
 #include "store/catalog/events/erase_event.hpp"
 #include "store/catalog/retention_lock.hpp"
@@ -35,7 +36,9 @@ select id, public_id, kind, tenant, which, endpoints, event, type, error, rate,
        postrider.epoch_ms(until) as until,
        (extract(epoch from created_at) * 1000000)::int8 as created_at,
        after_event, after_delivery, upto_delivery, status_class,
-       filtered_event, checked_endpoints, rejected_endpoints
+       filtered_event, checked_endpoints, rejected_endpoints, pace,
+       coalesce(cardinality(endpoints) = 1, false) as one_endpoint,
+       postrider.epoch_ms(now()) as now
 from postrider.operation
 where state = 'running' and least(next_at, due_at) <= now()
   and kind in ('replay', 'retry', 'bulk_replay', 'erase', 'recover')
@@ -55,11 +58,14 @@ update postrider.operation
 set after_event = $2::uuid, after_delivery = $3::int8, done = done + $4::int8,
     skipped = skipped + $5::int8, filtered_event = $7::uuid,
     checked_endpoints = $8::int8[], rejected_endpoints = $9::int8[],
+    pace = case when $6::bool then $10::text end,
     next_at = case when due_at is null
-                   then now() + $4::int8 / rate * interval '1 s'
+                   then now() + greatest($4::int8 / rate, $11::int4 / 1000.0)
+                                * interval '1 s'
                    else next_at end,
     due_at = case when due_at is not null
-                  then now() + $4::int8 / rate * interval '1 s' end,
+                  then now() + greatest($4::int8 / rate, $11::int4 / 1000.0)
+                               * interval '1 s' end,
     state = case when $6::bool then 'running' else 'done' end,
     ended_at = case when $6::bool then null else now() end
 where id = $1::int8)";
@@ -108,6 +114,27 @@ struct progress {
   std::optional<std::string> filtered_event; ///< see `replay_order`
   std::optional<std::string> checked_endpoints;
   std::optional<std::string> rejected_endpoints;
+  std::optional<std::string> pace;
+  std::chrono::milliseconds wait{0}; ///< at least, whatever the rate allows
+};
+
+/// A step that has to wait for the endpoints' queues.
+progress unchanged(const pqxx::row& of) {
+  progress out;
+  out.after_event = text_of(of["after_event"]);
+  out.after_delivery = of["after_delivery"].as<std::int64_t>();
+  out.more = true;
+  out.filtered_event = optional_text_of(of["filtered_event"]);
+  out.checked_endpoints = optional_text_of(of["checked_endpoints"]);
+  out.rejected_endpoints = optional_text_of(of["rejected_endpoints"]);
+  return out;
+}
+
+/// What one step may queue.
+struct allowance {
+  replay_pace& pace;
+  bool paced = false;
+  int most = 0; ///< in all
 };
 
 /// So many that some steps a second make the rate.
@@ -122,35 +149,66 @@ int deliveries_per_step(transaction& work, int wanted) {
   return work.distributed() ? std::clamp(wanted, 20, 500) : looks;
 }
 
-progress make_again(transaction& work, const pqxx::row& of) {
+progress make_again(transaction& work, const pqxx::row& of,
+                    const allowance& may) {
+  auto& pace = may.pace;
+  auto order = read_order(of);
+  pace.skip_to({order.after_event, order.after_delivery});
+  const auto from = pace.start();
+  if (!from) {
+    auto out = unchanged(of);
+    out.wait = pace.wait;
+    return out;
+  }
   work.exec(replay_step_lock);
-  const auto order = read_order(of);
-  const auto most = takes(of["rate"].as<double>());
+  order.after_event = from->event;
+  order.after_delivery = from->delivery;
   const auto scanned =
-      scans_deliveries(order.of) ? deliveries_per_step(work, most) : looks;
-  const auto did = replay_query{order, scanned, most}.make(work);
-  const auto made = did["made"].as<std::int64_t>();
-  return {made,
-          did["taken"].as<std::int64_t>() - made,
-          text_of(did["after_event"]),
-          did["after_delivery"].as<std::int64_t>(),
-          did["more"].as<bool>(),
-          optional_text_of(did["filtered_event"]),
-          optional_text_of(did["checked_endpoints"]),
-          optional_text_of(did["rejected_endpoints"])};
+      scans_deliveries(order.of) ? deliveries_per_step(work, may.most) : looks;
+  auto scan = replay_query{order, scanned, may.most}.find(work);
+  for (auto& one : scan.found)
+    one.competes = one.competes && may.paced;
+  const auto admitted = pace.admit(scan.found, *from, scan.reached);
+  const auto made = create_replayed(work, scan, admitted);
+  for (const auto& one : made)
+    if (may.paced && !one.held)
+      pace.queued(one.endpoint, one.id);
+
+  progress out;
+  out.made = std::ssize(made);
+  out.skipped = std::ssize(admitted) - out.made;
+  const auto rear = pace.rear();
+  out.more = rear != replay_place::end();
+  out.after_event = out.more ? rear.event : from->event;
+  out.after_delivery = out.more ? rear.delivery : from->delivery;
+  out.filtered_event = std::move(scan.filtered_event);
+  out.checked_endpoints = std::move(scan.checked_endpoints);
+  out.rejected_endpoints = std::move(scan.rejected_endpoints);
+  if (admitted.size() < scan.found.size())
+    out.wait = pace.start() ? replay_pace::shortest_wait : pace.wait;
+  return out;
 }
 
-progress put_back(transaction& work, const pqxx::row& of) {
+void note_requeued(const allowance& may, const pqxx::row& of,
+                   const std::vector<std::int64_t>& ids) {
+  if (may.paced)
+    for (const auto id : ids)
+      may.pace.queued(of["endpoint_key"].as<std::int64_t>(), id);
+}
+
+progress put_back(transaction& work, const pqxx::row& of,
+                  const allowance& may) {
   dead_letter_filter filter;
   filter.endpoint = id_of(of["endpoint"]);
   filter.since = optional_time_of(of["since"]);
   filter.until = optional_time_of(of["until"]);
-  const auto most =
-      std::min(takes(of["rate"].as<double>()), dead_letter_chunk::most);
+  const auto most = std::min(may.most, dead_letter_chunk::most);
   const auto chunk = treat_chunk(work, dead_letter_action::retry, filter,
                                  {of["created_at"].as<std::int64_t>(),
                                   of["after_delivery"].as<std::int64_t>()},
                                  most);
+  if (chunk.done > 0)
+    note_requeued(may, of, chunk.ids);
   progress out;
   out.made = chunk.done;
   out.skipped = chunk.looked - chunk.done;
@@ -159,23 +217,54 @@ progress put_back(transaction& work, const pqxx::row& of) {
   return out;
 }
 
-progress recover_chunk(transaction& work, const pqxx::row& of) {
+progress recover_chunk(transaction& work, const pqxx::row& of,
+                       const allowance& may) {
   work.exec(recovery_step_lock);
   const auto endpoint = of["endpoint_key"].as<std::int64_t>();
   const auto moment = of["created_at"].as<std::int64_t>();
   const auto upto = of["upto_delivery"].as<std::int64_t>();
   const missed_query missed{
       endpoint, {optional_time_of(of["since"]), optional_time_of(of["until"])}};
-  const auto most =
-      std::min(takes(of["rate"].as<double>()), dead_letter_chunk::most);
+  const auto most = std::min(may.most, dead_letter_chunk::most);
   const auto chunk =
       missed.next(work, of["after_delivery"].as<std::int64_t>(), upto, moment,
                   most, deliveries_per_step(work, most));
   progress out;
   out.made = requeue_missed(work, endpoint, chunk.ids, moment);
+  if (out.made > 0)
+    note_requeued(may, of, chunk.ids);
   out.skipped = std::ssize(chunk.ids) - out.made;
   out.after_delivery = chunk.last;
   out.more = chunk.last < upto;
+  return out;
+}
+
+/// A step of any kind that queues deliveries.
+progress send_again(transaction& work, const pqxx::row& of) {
+  const bool one_endpoint = of["one_endpoint"].as<bool>();
+  const bool paced =
+      paces_replays(work, one_endpoint && !of["endpoint"].is_null()
+                              ? std::optional{id_of(of["endpoint"])}
+                              : std::nullopt);
+  auto pace = read_pace(optional_text_of(of["pace"]));
+  pace.observe(std::chrono::milliseconds{of["now"].as<std::int64_t>()},
+               paced ? find_backlogs(work, pace)
+                     : std::map<std::int64_t, replay_backlog>{});
+  allowance may{pace, paced, takes(of["rate"].as<double>())};
+  // With one endpoint, nothing is scanned that could not be queued.
+  const auto room = paced && one_endpoint
+                        ? pace.room(of["endpoint_key"].as<std::int64_t>())
+                        : may.most;
+  const bool limited = room < may.most;
+  may.most = std::min(may.most, room);
+  const auto kind = text_of(of["kind"]);
+  auto out = room == 0           ? unchanged(of)
+             : kind == "retry"   ? put_back(work, of, may)
+             : kind == "recover" ? recover_chunk(work, of, may)
+                                 : make_again(work, of, may);
+  if (limited && out.made == room)
+    out.wait = pace.wait;
+  out.pace = stored_pace(pace);
   return out;
 }
 
@@ -227,15 +316,13 @@ public:
     doing = key;
     last_tenant = optional_text_of(row["tenant"]).value_or("");
     work.exec(share_retention_lock);
-    const auto kind = text_of(row["kind"]);
-    const auto did = kind == "retry"     ? put_back(work, row)
-                     : kind == "recover" ? recover_chunk(work, row)
-                     : kind == "erase"   ? erase_payloads(work, row)
-                                         : make_again(work, row);
+    const auto did = text_of(row["kind"]) == "erase" ? erase_payloads(work, row)
+                                                     : send_again(work, row);
     POSTRIDER_FAILPOINT("replayer.made");
     work.exec_params0(move_sql, key, did.after_event, did.after_delivery,
                       did.made, did.skipped, did.more, did.filtered_event,
-                      did.checked_endpoints, did.rejected_endpoints);
+                      did.checked_endpoints, did.rejected_endpoints, did.pace,
+                      did.wait.count());
     return step{id_of(row["public_id"]), did.made, !did.more};
   }
 

@@ -13,8 +13,6 @@ namespace {
 
 constexpr int most_groups = 250;
 
-constexpr int chunks_at_once = 10;
-
 dead_letter_group read_group(const pqxx::row& row) {
   return {id_of(row["endpoint"]), text_of(row["tenant"]),
           text_of(row["error"]),  row["n"].as<std::int64_t>(),
@@ -115,17 +113,19 @@ dead_letter_place all_dead_letters(catalog& db) {
 
 dead_letter_progress treat_dead_letters(catalog& db, dead_letter_action action,
                                         const dead_letter_filter& filter,
-                                        const dead_letter_place& from) {
+                                        const dead_letter_place& from,
+                                        int most) {
   dead_letter_progress out;
   out.next = from;
-  for (int round = 0; round < chunks_at_once && out.next; ++round)
+  const int size = std::min(most, dead_letter_chunk::most);
+  for (int looked = 0; looked < most && out.next; looked += size)
     db.state().link.run([&](transaction& work) {
-      const auto chunk = treat_chunk(work, action, filter, *out.next);
+      const auto chunk = treat_chunk(work, action, filter, *out.next, size);
       out.done += chunk.done;
       out.skipped += chunk.looked - chunk.done;
       if (chunk.done > 0)
         note_treated(work, db.state().by, action, filter, chunk.done);
-      if (chunk.looked < dead_letter_chunk::most)
+      if (chunk.looked < size)
         out.next.reset();
       else
         out.next->delivery = chunk.last;

@@ -1,6 +1,7 @@
 #include "core/public_id.hpp"
 #include "store/catalog/access/catalog_audit.hpp"
 #include "store/catalog/deliveries/operation_start.hpp"
+#include "store/catalog/deliveries/replay_pacing.hpp"
 #include "store/catalog/deliveries/replay_query.hpp"
 #include "store/catalog/endpoints/endpoints.hpp"
 #include "store/catalog/fresh_id.hpp"
@@ -148,6 +149,12 @@ replay_count count_of(transaction& work, replay_order order) {
   return {row["made"].as<std::int64_t>(), !row["more"].as<bool>()};
 }
 
+bool is_crowded(transaction& work, const std::optional<std::string>& tenant) {
+  const auto running = work.exec_params1(running_sql, tenant);
+  return running["n"].as<int>() >= operation_row::most
+         || running["of_tenant"].as<int>() >= operation_row::most_of_tenant;
+}
+
 } // namespace
 
 void lock_operation_starts(transaction& work) {
@@ -156,9 +163,7 @@ void lock_operation_starts(transaction& work) {
 
 void refuse_crowd(transaction& work, const std::optional<std::string>& tenant) {
   lock_operation_starts(work);
-  const auto running = work.exec_params1(running_sql, tenant);
-  if (running["n"].as<int>() >= operation_row::most
-      || running["of_tenant"].as<int>() >= operation_row::most_of_tenant)
+  if (is_crowded(work, tenant))
     throw error{error::kind::conflict, "too many operations are running"};
 }
 
@@ -214,12 +219,19 @@ std::optional<operation_row> start_recovery(catalog& db,
   if (!to)
     return std::nullopt;
   const auto begun = all_dead_letters(db);
-  const auto first =
-      treat_dead_letters(db, dead_letter_action::retry, filter, begun);
+  const bool paced = db.state().link.run([&](transaction& work) {
+    return paces_replays(work, to->id) && !is_crowded(work, to->tenant);
+  });
+  const auto first = treat_dead_letters(
+      db, dead_letter_action::retry, filter, begun,
+      paced ? replay_pace::least_window : dead_letters_at_once);
   return db.state().link.run([&](transaction& work) {
-    if (first.next)
-      refuse_crowd(work, to->tenant);
     const auto id = fresh_id();
+    if (first.next) {
+      refuse_crowd(work, to->tenant);
+      note(work, db.state().by, "recovery.created", operation_public_id(id),
+           to->tenant, {});
+    }
     work.exec_params0(go_on_sql, to_string(id), to_string(to->id),
                       number_of(filter.since), number_of(filter.until),
                       recovery_rate, begun.moment,

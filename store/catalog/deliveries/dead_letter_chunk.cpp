@@ -70,7 +70,7 @@ dead_letter_chunk treat_chunk(transaction& work, dead_letter_action action,
   return {std::ssize(ids),
           retry ? static_cast<std::int64_t>(treated.affected_rows())
                 : treated[0]["done"].as<std::int64_t>(),
-          ids.back()};
+          ids.back(), ids};
 }
 
 } // namespace postrider::store

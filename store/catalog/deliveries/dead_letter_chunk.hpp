@@ -4,6 +4,7 @@
 #include "store/catalog/deliveries/dead_letters.hpp"
 
 #include <cstdint>
+#include <vector>
 
 namespace postrider::store {
 
@@ -16,6 +17,7 @@ struct dead_letter_chunk {
   std::int64_t looked = 0;
   std::int64_t done = 0; ///< the others had changed, or can't be put back
   std::int64_t last = 0; ///< the highest id among them
+  std::vector<std::int64_t> ids; ///< of those that it looked at
 };
 
 /// Puts at most so many of them back that stand behind `from`, or purges them,

@@ -68,6 +68,8 @@ struct dead_letter_place {
 /// `reset` is a retry with the whole schedule.
 enum class dead_letter_action { retry, reset, purge };
 
+inline constexpr int dead_letters_at_once = 5'000;
+
 struct dead_letter_progress {
   std::int64_t done = 0;
   /// Changed meanwhile, or can't be put back: the endpoint is disabled, or no
@@ -87,10 +89,11 @@ count_dead_letters(catalog& db, const dead_letter_filter& filter,
                    std::int64_t expected, std::int64_t& found);
 /// Where a walk over all there are by now begins.
 dead_letter_place all_dead_letters(catalog& db);
-/// Puts a bounded number of them back as `retry` does, or removes all record
-/// of them but their events. Each chunk commits by itself.
+/// Puts up to `most` of them back as `retry` does, or removes all record of
+/// them but their events. Each chunk commits by itself.
 dead_letter_progress treat_dead_letters(catalog& db, dead_letter_action action,
                                         const dead_letter_filter& filter,
-                                        const dead_letter_place& from);
+                                        const dead_letter_place& from,
+                                        int most = dead_letters_at_once);
 
 } // namespace postrider::store

@@ -79,10 +79,11 @@ std::optional<replay_count> count_replay(catalog& db,
 /// operations are running.
 std::optional<operation_row>
 start_replay(catalog& db, const replay_filter& filter, double rate);
-/// Puts back what an endpoint was not brought, as `retry` does: the first
-/// thousands at once, and what is left by a `replayer`. The filter names the
-/// endpoint and may name times. Nothing when it is not there; `conflict` when
-/// too many operations are running for the rest.
+/// Puts back what an endpoint was not brought, as `retry` does: a few at
+/// once, or thousands if the rest cannot be paced, and the rest by a
+/// `replayer`. The filter names the endpoint and may name times. Nothing when
+/// it is not there; `conflict` when too many operations are running for the
+/// rest.
 std::optional<operation_row> start_recovery(catalog& db,
                                             const dead_letter_filter& filter);
 /// Begins to erase the payloads of all events that the tenant has now.

@@ -4,6 +4,7 @@
 #include "store/queue/packs.hpp"
 
 #include <fmt/core.h>
+#include <nlohmann/json.hpp>
 
 namespace postrider::store {
 
@@ -18,7 +19,7 @@ case when e.ordering_key = 'endpoint' then 0
      then coalesce(hashtextextended(v.ordering_key, 0), 0)
      else (select postrider.stream_of(e.ordering_key, null, k.headers, k.payload)
            from postrider.event_by_id(v.id) k) end as stream,
-e.partition, e.max_age,
+e.partition, e.max_age, coalesce(e.group_id, 0) as order_group,
 case when v.expires_at > now() then v.expires_at end as expires_at,
 case when e.deleted_at is null and v.id is not null
      then coalesce(h.intake, 'queued') end as intake)";
@@ -26,9 +27,18 @@ case when e.deleted_at is null and v.id is not null
 // Beyond the deliveries that it takes, a query looks up about so many routes.
 constexpr int spare_routes = 50'000;
 
+constexpr const char* find_sql = R"(
+select (select json_agg(c order by ordinal) from chosen c) as chosen, place.*
+from place)";
+
 // The transaction has its id already: it has locked the operation. So the
 // reader takes these rows for late ones if need be.
-constexpr const char* make_sql = R"(, fresh as (
+constexpr const char* make_sql = R"(
+with chosen as materialized (
+  select * from json_to_recordset($1::json) as c(
+    ordinal int8, event uuid, endpoint int8, size int4, stream int8,
+    partition int2, max_age interval, expires_at timestamptz, intake text)
+), fresh as (
   insert into postrider.delivery (endpoint, stream, deadline, event, size,
                                   partition, state, due_at, expires)
   select endpoint, stream, least(now() + max_age, expires_at), event, size,
@@ -37,15 +47,12 @@ constexpr const char* make_sql = R"(, fresh as (
          case when expires_at is not null then true end
   from chosen where intake <> 'cancelled'
   order by ordinal
-  returning event, endpoint, id
+  returning event, endpoint, id, state
 ), noted as (
   insert into postrider.replayed (event, endpoint, delivery)
   select event, endpoint, id from fresh
-  returning 1
 )
-select (select count(*) from chosen) as taken,
-       (select count(*) from noted) as made, place.*
-from place)";
+select endpoint, id, state = 'held' as held from fresh)";
 
 constexpr const char* count_sql = R"(
 select (select count(*) from chosen) as taken,
@@ -90,6 +97,9 @@ void replay_query::by_delivery(const replay_order& order, int looks,
       looked += " and postrider.failure(a.status, a.error, a.reason) = "
                 + bind(*of.error);
   }
+  // A status that the endpoint accepts, such as 302, is no error.
+  if (of.error && of.error != "internal")
+    looked += " and a.outcome <> 'succeeded'";
   if (order.endpoints)
     looked += fmt::format(" and a.endpoint = ({}::int8[])[1]",
                           bind(*order.endpoints));
@@ -350,8 +360,45 @@ pqxx::row replay_query::run(transaction& work, const std::string& rest) const {
                            pqxx::prepare::make_dynamic_params(values_));
 }
 
-pqxx::row replay_query::make(transaction& work) const {
-  return run(work, make_sql);
+replay_scan replay_query::find(transaction& work) const {
+  const auto row = run(work, find_sql);
+  replay_scan out;
+  out.reached = row["more"].as<bool>()
+                    ? replay_place{text_of(row["after_event"]),
+                                   row["after_delivery"].as<std::int64_t>()}
+                    : replay_place::end();
+  out.filtered_event = optional_text_of(row["filtered_event"]);
+  out.checked_endpoints = optional_text_of(row["checked_endpoints"]);
+  out.rejected_endpoints = optional_text_of(row["rejected_endpoints"]);
+  if (row["chosen"].is_null())
+    return out;
+  for (const auto& one : nlohmann::json::parse(row["chosen"].c_str())) {
+    auto& found = out.found.emplace_back();
+    if (walks_deliveries_)
+      one.at("ordinal").get_to(found.place.delivery);
+    else
+      one.at("event").get_to(found.place.event);
+    one.at("endpoint").get_to(found.endpoint);
+    one.at("order_group").get_to(found.group);
+    found.competes = one.at("intake") == "queued";
+    out.rows.push_back(one.dump());
+  }
+  return out;
+}
+
+std::vector<replayed_delivery>
+create_replayed(transaction& work, const replay_scan& scan,
+                std::span<const std::size_t> which) {
+  std::vector<replayed_delivery> out;
+  if (which.empty())
+    return out;
+  std::string rows;
+  for (const auto index : which)
+    rows.append(rows.empty() ? "[" : ",").append(scan.rows.at(index));
+  for (const auto& row : work.exec_params(make_sql, rows + "]"))
+    out.push_back({row["endpoint"].as<std::int64_t>(),
+                   row["id"].as<std::int64_t>(), row["held"].as<bool>()});
+  return out;
 }
 
 pqxx::row replay_query::count(transaction& work) const {

@@ -1,9 +1,11 @@
 #pragma once
 
+#include "core/limits/replay_pace.hpp"
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/deliveries/operations.hpp"
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -28,6 +30,16 @@ struct replay_order {
   std::string rejected_endpoints = "{}";
 };
 
+/// The next deliveries of a replay, not yet created.
+struct replay_scan {
+  std::vector<replay_candidate> found;
+  std::vector<std::string> rows; ///< the columns of each, as JSON
+  replay_place reached;
+  std::optional<std::string> filtered_event; ///< see `replay_order`
+  std::optional<std::string> checked_endpoints;
+  std::optional<std::string> rejected_endpoints;
+};
+
 /// Finds the next part of what a replay has to make: walks an index from where
 /// it stands, looks at so many rows and takes so many of them. It stops earlier
 /// once it has filtered for 250 ms (2 s if `at_once`), even within an event.
@@ -35,11 +47,9 @@ class replay_query {
 public:
   replay_query(const replay_order& order, int looks, int takes);
 
-  /// Makes the deliveries and notes them; one row with `taken`, `made`,
-  /// `after_event`, `after_delivery`, `more`, and the three fields of
-  /// `replay_order` about an unfinished event, which may be null.
-  pqxx::row make(transaction& work) const;
-  /// `made` is how many `make` would make.
+  replay_scan find(transaction& work) const;
+  /// One row: `made` is how many deliveries would be created, and `more`
+  /// whether the scan stopped before the end.
   pqxx::row count(transaction& work) const;
 
 private:
@@ -53,6 +63,18 @@ private:
   std::string parts_; ///< ends with `chosen` and `place`
   std::vector<std::string> values_;
 };
+
+struct replayed_delivery {
+  std::int64_t endpoint = 0;
+  std::int64_t id = 0;
+  bool held = false;
+};
+
+/// Creates the deliveries at these indexes of `scan`, except those that have no
+/// event or no endpoint that takes them.
+std::vector<replayed_delivery>
+create_replayed(transaction& work, const replay_scan& scan,
+                std::span<const std::size_t> which);
 
 /// Whether the replay scans the deliveries that were made, instead of events.
 bool scans_deliveries(const replay_filter& of);

@@ -29,7 +29,8 @@ create table postrider.attempt (
   started_at       timestamptz not null,
   -- The name of the node that recorded it (README: Uncounted outcomes).
   node             text,
-  -- The start of the response body.
+  -- The start of the response body, after a line with a redirect's `Location`.
+  -- Without a response, the explanation of `error` (core/http/redirect.hpp).
   response         text,
   -- Finds in `endpoint_url` where the request went.
   endpoint_version bigint,
@@ -202,6 +203,9 @@ create table postrider.operation (
   filtered_event     uuid,
   checked_endpoints  bigint[],
   rejected_endpoints bigint[],
+  -- Its deliveries that are waiting, and each endpoint's own position (README:
+  -- Operation steps).
+  pace               text,
   check ((state = 'running') = (ended_at is null))
 ) with (fillfactor = 50);
 alter table postrider.operation add constraint operation_kind_check check (
