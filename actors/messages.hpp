@@ -162,6 +162,8 @@ struct permit {
   std::uint64_t probe = 0;
   /// The probe must be a delivery without an attempt.
   bool unattempted = false;
+  /// The probe is not the first of its round.
+  bool in_round = false;
   /// A concurrency limit below the endpoint's own; 0: none.
   int max_in_flight = 0;
   /// What may hold deliveries back.

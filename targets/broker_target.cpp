@@ -37,7 +37,7 @@ classification broker_target::classify(const attempt_context& attempt,
   // Messages with other routing keys may well have a queue.
   if (result.error == attempt_error::broker_unroutable)
     return {retry, end_reason::none, health_effect::none};
-  return classify_fault(result.error);
+  return classify_fault(result.error, attempt.to.retry_any_error);
 }
 
 const broker_target& broker_of(target_kind kind) {

@@ -46,6 +46,8 @@ struct attempt_job : message {
   std::shared_ptr<const std::atomic<std::int64_t>> begin_before = {};
   /// An attempt still in flight this long after the deadline is aborted.
   std::chrono::milliseconds abort_after{0};
+  /// Look the host name up again, since the receiver may have moved.
+  bool resolve_again = false;
   /// Called exactly once, on any thread. Must not block or throw.
   std::function<void(attempt_result)> done = {};
 };
@@ -68,6 +70,7 @@ struct attempt_context {
   const delivery& row;
   std::chrono::sys_seconds now; ///< wall clock
   bool probe = false;           ///< sent by the circuit breaker
+  bool in_round = false;        ///< and not as the first probe of its round
 };
 
 /// The rules of one protocol. Stateless: they run in the partition's actor, so

@@ -28,6 +28,7 @@ void breaker_state::permit_probe(
     permit& out, const breaker_rules::restrictions& limits) const {
   if (out.what == permit::mode::trial)
     out.unattempted = rules->search_excludes_retries();
+  out.in_round = rules->in_round(now());
   const auto& probe = limits.open_circuit;
   out.circuit_open = probe.has_value();
   if (probe && now() >= probe->unattempted_at) {

@@ -36,7 +36,8 @@ void describe_http(tracing::span& span, const work& what,
   if (!result.status)
     return span.fail(to_string(result.error));
   attributes.push_back({"http.response.status_code", *result.status});
-  if (*result.status / 100 != 2)
+  const auto& accepted = what.to->success_statuses;
+  if (*result.status / 100 != 2 && !(accepted && accepted->has(*result.status)))
     span.fail(std::to_string(*result.status));
 }
 

@@ -183,25 +183,24 @@ void circuit_breakers::report(endpoint_gate& of, const open_attempt& leader,
                      || is_broker_outage(to, context_.options.health,
                                          plan.effect, result.error);
   of.failures += succeeded ? 0 : 1;
-  context_.self->send(
-      of.breaker, atom::report_v,
-      health_report{.sign = {.effect = plan.effect,
-                             .first = first,
-                             .trial = held_probe,
-                             .asked = plan.asked,
-                             .probe = leader.probe,
-                             .payload_suspect = plan.payload_suspect,
-                             .timed_out = timed_out,
-                             .concurrency = leader.concurrency,
-                             .started = leader.started,
-                             .responded = result.status.has_value()},
-                    .successes = std::exchange(of.successes, 0),
-                    .pause = plan.pause,
-                    .recent_rate = of.recent.per_second(),
-                    .last_success = of.recent.last(),
-                    .blocks_for =
-                        blocking_time(to, row, plan, context_.timeout_of(to)),
-                    .failures = of.failures});
+  context_.self->send(of.breaker, atom::report_v,
+                      health_report{.sign = {.effect = plan.effect,
+                                             .first = first,
+                                             .trial = held_probe,
+                                             .asked = plan.asked,
+                                             .probe = leader.probe,
+                                             .payload = plan.payload,
+                                             .timed_out = timed_out,
+                                             .concurrency = leader.concurrency,
+                                             .started = leader.started,
+                                             .auth_retried = row.auth_retried},
+                                    .successes = std::exchange(of.successes, 0),
+                                    .pause = plan.pause,
+                                    .recent_rate = of.recent.per_second(),
+                                    .last_success = of.recent.last(),
+                                    .blocks_for = blocking_time(
+                                        to, row, plan, context_.timeout_of(to)),
+                                    .failures = of.failures});
   if (succeeded)
     return;
   gates_.set_lane(of);

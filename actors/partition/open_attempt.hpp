@@ -36,6 +36,7 @@ struct open_attempt {
   bool overdue = false;    ///< had no answer at the last look either
   bool seated = false;     ///< takes a place of its tenant's in flight
   bool probe = false;      ///< of a circuit that is open in memory
+  bool in_round = false;   ///< see `permit`
   int concurrency = 1;     ///< see `health_sign`
   batch_place batch = {};
   std::uint64_t span = 0; ///< of the attempt that runs; 0: not sampled

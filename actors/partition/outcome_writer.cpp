@@ -1,6 +1,7 @@
 #include "actors/partition/outcome_writer.hpp"
 
 #include "actors/partition/attempt_log.hpp"
+#include "core/http/redirect.hpp"
 #include "core/ordering/stream_rules.hpp"
 #include "core/public_id.hpp"
 
@@ -18,10 +19,8 @@ void outcome_writer::attempted(const open_attempt& open,
   out.endpoint_version = open.version;
   out.duration = result.timings.total;
   log_attempt(context_.options, open.what, plan, &result, out.duration);
-  if (plan.state != delivery_state::succeeded) {
-    // Without a response, the column holds the explanation of the error.
-    out.response = result.status ? result.body_excerpt : result.detail;
-  }
+  if (plan.state != delivery_state::succeeded)
+    out.response = stored_response(result);
   put(std::move(out));
 }
 

@@ -117,6 +117,7 @@ request_sender::begin_request(endpoint_gate& of, open_attempt& leader,
   deliveries_.start(leader, members_, context_.now());
   leader.concurrency = ++of.running;
   leader.probe = of.word.circuit_open;
+  leader.in_round = of.word.in_round;
   if (leader.probe)
     of.probed = of.word.probe;
   const auto& options = context_.options;
@@ -128,7 +129,8 @@ request_sender::begin_request(endpoint_gate& of, open_attempt& leader,
                                            : options.connect_timeout,
             context_.timeout_of(to),
             options.begin_before,
-            options.abort_after},
+            options.abort_after,
+            leader.probe || leader.what.row.trial},
            std::make_shared<reserving_ticket>(deliveries_.inbox(),
                                               leader.ticket, memory)},
           std::move(memory)};

@@ -122,8 +122,10 @@ settlement_plan result_handler::plan_for(const open_attempt& open,
   const auto& options = context_.options;
   const auto& to = *open.what.to;
   const auto& row = open.what.row;
-  const auto verdict = targets::target_of(to).classify(
-      {to, row, options.around.wall_clock(), open.probe || row.trial}, result);
+  const auto verdict =
+      targets::target_of(to).classify({to, row, options.around.wall_clock(),
+                                       open.probe || row.trial, open.in_round},
+                                      result);
   return plan_attempt(
       to, row, verdict, time_left(row, context_.now() - open.what.read_at),
       random, {options.health, options.retry_after_max}, result.error);
@@ -216,8 +218,10 @@ void result_handler::record(endpoint_gate& of, open_attempt& leader,
   if (!latest.withdrawn.empty()
       && std::ranges::any_of(members_, [&](const open_attempt* open) {
            return is_erased(latest, open->what.row.id);
-         }))
+         })) {
     result.body_excerpt.clear();
+    result.headers.clear();
+  }
   if (plans_.front().state != delivery_state::succeeded) {
     std::vector<event_ptr> events;
     for (const auto* open : members_)

@@ -45,8 +45,6 @@ public:
       circuit_.close(now);
       return in_.current;
     }
-    if (result.pause.count() > 0)
-      circuit_.spend_probe_budget(now);
     auto next =
         circuit_.record(in_.current, in_.policy, sign, now,
                         std::uniform_real_distribution<double>{}(jitter_));
@@ -72,7 +70,11 @@ public:
 
   void note_empty_queue(time_point now) override {
     // The gap between two events of steady traffic does not close the circuit.
-    constexpr std::chrono::seconds idle_after{1};
+    // Nor does the wait for the retries of a 401 or 403, which would be
+    // dead-lettered if they were not probes.
+    const auto idle_after = circuit_.has_auth_streak(in_.policy)
+                                ? in_.policy.min_outage
+                                : std::chrono::seconds{1};
     if (open_in_memory() && !circuit_.awaits_blocking_retry(now)
         && now >= circuit_.retry_probe_at() + idle_after)
       circuit_.close_idle(in_.policy, now);
@@ -80,6 +82,10 @@ public:
 
   bool probe_due(time_point now) const override {
     return holds(in_.current.state) && now >= circuit_.first_probe_at();
+  }
+
+  bool in_round(time_point now) const override {
+    return circuit_.is_open() && circuit_.in_round(now);
   }
 
   std::optional<time_point> next_search() const override {
@@ -106,7 +112,6 @@ public:
   }
 
   health end_empty_search(time_point now) override {
-    circuit_.end_round();
     nothing_found_ = probe_due(now);
     auto next = in_.current;
     if (!nothing_found_)
@@ -115,7 +120,7 @@ public:
   }
 
   health become_idle(time_point now) override {
-    if (circuit_.awaits_blocking_retry(now))
+    if (circuit_.awaits_blocking_retry(now) || circuit_.in_round(now))
       return in_.current;
     circuit_.close_idle(in_.policy, now);
     return after_idle(in_.current, in_.policy);

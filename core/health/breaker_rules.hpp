@@ -50,6 +50,8 @@ public:
                         std::optional<time_point> paused_until,
                         time_point now) = 0;
   virtual restrictions limits() const = 0;
+  /// Whether the next probe would follow a failed one without a backoff.
+  virtual bool in_round(time_point now) const = 0;
   /// Starts the rate limit that follows a recovery.
   virtual void start_ramp(time_point now) = 0;
   /// Called periodically while the endpoint has nothing to send.

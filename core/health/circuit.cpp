@@ -89,11 +89,7 @@ health circuit::record_healthy(const health& current,
   ++probe_number_;
   if (open_ && result.effect == health_effect::rate_limited)
     close(now); // the receiver is up; the ramp slows sending
-  // Retries that time out count too: they can occupy a stream indefinitely.
-  const bool counts = result.effect == health_effect::auth
-                      || (result.effect == health_effect::transient
-                          && (open_ || result.first || result.timed_out));
-  if (!counts)
+  if (!counts(result))
     return current;
 
   // A run of 401s outlasts idle time, or sparse events would all be
@@ -148,6 +144,15 @@ health circuit::record_held(health current, const health_policy& policy,
                     health_cause::schedule_exhausted, now);
   current.rung = std::max(current.rung, rung);
   return current;
+}
+
+bool circuit::counts(const health_sign& failure) const {
+  // A payload that is rejected again after a success starts no streak.
+  if (failure.effect == health_effect::auth)
+    return open_ || auth_ > 0 || !failure.auth_retried;
+  // Retries that time out count too: they can occupy a stream indefinitely.
+  return failure.effect == health_effect::transient
+         && (open_ || failure.first || failure.timed_out);
 }
 
 void circuit::count_failure(const health_sign& result, time_point now) {
@@ -220,35 +225,35 @@ void circuit::close_idle(const health_policy& policy, time_point now) {
   transient_ = streak_to_open(policy) - 1;
 }
 
-void circuit::end_round() {
-  if (first_.failed == 0)
-    return;
-  first_.failed = 0;
-  first_.at = retry_.at;
-}
-
 /// A failed retry postpones only other retries: its payload may be the cause.
 void circuit::schedule(const health_sign& failure, time_point next,
                        time_point now) {
   observed_until_ = std::max(observed_until_, next);
-  auto& current = failure.first ? first_ : retry_;
+  auto& round = failure.first ? first_ : retry_;
   if (failure.first)
     retry_.at = next;
-  if (++current.failed == 1)
-    current.following = next;
-  if (!failure.payload_suspect) {
-    if (!extends_round(failure, now))
-      current = {std::max(current.following, now + min_probe_interval)};
-  } else if (current.failed >= current.size) {
-    current = {next, std::min(current.size * 2, max_round_size)};
-  }
+  if (round.failed == 0 || failure.started >= round.ends_at)
+    round = {round.at, round.doubled_size, 0, next};
+  const bool doubles = failure.payload == payload_fault::likely;
+  if (doubles) // no budget limits these, so the backoff follows the last one
+    round.ends_at = next;
+  if (++round.failed >= round_size(round, failure, now))
+    round = {std::max(round.ends_at, now + min_probe_interval),
+             doubles ? std::min(round.doubled_size * 2, max_round_size) : 1};
+  else if (!doubles)
+    round.at =
+        std::max(round.at, std::min(round.ends_at, budget_.available_at()));
 }
 
-bool circuit::extends_round(const health_sign& failure, time_point now) const {
-  // The budget alone would not end a round of slow responses.
-  return failure.first && failure.effect == health_effect::transient
-         && failure.responded && now - *since_ >= extend_rounds_after
-         && budget_.available(now) && first_.failed < probe_budget::capacity;
+int circuit::round_size(const probe_round& round, const health_sign& failure,
+                        time_point now) const {
+  if (failure.payload == payload_fault::likely)
+    return round.doubled_size;
+  // Failed retries would reach the long delays of their schedule.
+  return failure.payload == payload_fault::possible && failure.first
+                 && now - *since_ >= extend_rounds_after
+             ? probe_budget::capacity
+             : 1;
 }
 
 /// Counted from the start of the request, so a timeout is not waited twice.
@@ -266,8 +271,7 @@ circuit::time_point circuit::next_round(health_state state,
 }
 
 bool circuit::auth_outage(const health_policy& policy, time_point now) const {
-  return auth_since_ && auth_ >= policy.auth_after
-         && now - *auth_since_ >= policy.min_outage;
+  return has_auth_streak(policy) && now - *auth_since_ >= policy.min_outage;
 }
 
 health circuit::enter(health current, health_state state, health_cause cause,

@@ -17,8 +17,8 @@ namespace postrider {
 /// has lasted `min_outage`.
 ///
 /// A run of payloads that the receiver rejects looks like an outage, so probes
-/// come in rounds of different deliveries. After status 500 the rounds double;
-/// after other transient failures `probe_budget` limits them.
+/// come in rounds of different deliveries. A round lasts for one backoff, and
+/// `round_size` says how many of its probes may fail.
 class circuit {
 public:
   using time_point = health::time_point;
@@ -36,9 +36,6 @@ public:
   /// The receiver asked for no requests until then, so that gap is part of
   /// the outage.
   void note_retry_after(time_point until);
-  /// The next result is about the whole endpoint, whatever its payload, and so
-  /// ends its round.
-  void spend_probe_budget(time_point now) { budget_.spend_all(now); }
   /// A strict stream has nothing to send before its head's retry at `due`. That
   /// is not a lack of traffic, and does not end the outage.
   void note_blocking_retry(time_point due);
@@ -47,12 +44,17 @@ public:
   void close(time_point now);
   /// Closes the circuit for lack of traffic; one more failure reopens it.
   void close_idle(const health_policy& policy, time_point now);
-  /// Ends a round of probes that has run out of unattempted deliveries.
-  void end_round();
 
   bool is_open() const { return open_; }
   /// Whether the next success changes anything.
   bool has_failures() const { return open_ || transient_ > 0 || auth_ > 0; }
+  /// Whether the next probe would follow a failed one without a backoff.
+  bool in_round(time_point now) const {
+    return first_.failed > 0 && now < first_.ends_at;
+  }
+  bool has_auth_streak(const health_policy& policy) const {
+    return auth_since_ && auth_ >= policy.auth_after;
+  }
   /// From when an unattempted delivery may be sent as a probe.
   time_point first_probe_at() const { return first_.at; }
   /// From when a due retry may be; never before `first_probe_at`.
@@ -63,21 +65,22 @@ public:
 private:
   struct probe_round {
     time_point at{};
-    int size = 1;
+    int doubled_size = 1; ///< its size after status 500
     int failed = 0;
-    /// The next round as of the first probe, so that more do not postpone it.
-    time_point following{};
+    time_point ends_at{};
   };
 
   health record_healthy(const health& current, const health_policy& policy,
                         const health_sign& result, time_point now);
   health record_held(health current, const health_policy& policy,
                      const health_sign& result, time_point now);
+  bool counts(const health_sign& failure) const;
   void count_failure(const health_sign& result, time_point now);
   int streak_to_open(const health_policy& policy) const;
   void open(time_point now);
   void schedule(const health_sign& failure, time_point next, time_point now);
-  bool extends_round(const health_sign& failure, time_point now) const;
+  int round_size(const probe_round& round, const health_sign& failure,
+                 time_point now) const;
   time_point next_round(health_state state, const health_policy& policy,
                         const health_sign& failure, time_point now) const;
   bool auth_outage(const health_policy& policy, time_point now) const;

@@ -44,6 +44,8 @@ public:
     return trial_due(in_.current, now);
   }
 
+  bool in_round(time_point /*now*/) const override { return false; }
+
   std::optional<time_point> next_search() const override { return {}; }
 
   bool begin_search(time_point /*now*/) override {

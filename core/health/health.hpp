@@ -113,13 +113,12 @@ struct health_sign {
   bool asked = false;
   /// The attempt probed a circuit that is open in memory only.
   bool probe = false;
-  /// Status 500, which the payload may have caused.
-  bool payload_suspect = false;
+  payload_fault payload = payload_fault::no;
   bool timed_out = false;
   /// The endpoint's requests in flight when it began, itself included.
   int concurrency = 1;
   health::time_point started{};
-  bool responded = false; ///< it got an HTTP status
+  bool auth_retried = false; ///< see `delivery`
 };
 
 /// The attempts of the last while, in slices of a tenth of the window.

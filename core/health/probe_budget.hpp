@@ -19,17 +19,14 @@ public:
     full_at_ = std::min(std::max(full_at_, now) + refill_interval,
                         now + 2 * refill_time);
   }
-  void spend_all(time_point now) {
-    full_at_ = std::max(full_at_, now + refill_time);
-  }
-  bool available(time_point now) const {
-    return full_at_ <= now + refill_time - refill_interval;
+  time_point available_at() const {
+    return full_at_ - (refill_time - refill_interval);
   }
 
 private:
   static constexpr auto refill_time = capacity * refill_interval;
 
-  time_point full_at_ = time_point::min();
+  time_point full_at_ = time_point::min() + refill_time;
 };
 
 } // namespace postrider

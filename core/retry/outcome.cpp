@@ -36,15 +36,19 @@ static_assert(reason_names.size()
 
 } // namespace
 
-classification classify_fault(attempt_error error) {
+classification classify_fault(attempt_error error, bool retry_any) {
   switch (error) {
   case attempt_error::cancelled:
   case attempt_error::local_resources:
   case attempt_error::proxy_failure:
     return {defer, end_reason::none, health_effect::none};
   case attempt_error::address_blocked:
+    if (retry_any)
+      return {retry, end_reason::none, health_effect::transient};
     return {fail, end_reason::blocked_address, health_effect::none};
   case attempt_error::template_failure:
+    if (retry_any)
+      return {retry, end_reason::none, health_effect::none};
     return {fail, end_reason::unusable, health_effect::none};
   case attempt_error::none: // neither status nor fault: a defect of ours
   case attempt_error::internal:
@@ -90,7 +94,7 @@ settlement_plan plan_settlement(const classification& verdict,
   settlement_plan plan;
   plan.effect = verdict.health;
   plan.asked = verdict.asked;
-  plan.payload_suspect = verdict.payload_suspect;
+  plan.payload = verdict.payload;
   plan.pause = std::min(verdict.retry_after, retry_after_cap);
   auto fails = [&plan](end_reason reason) {
     plan.state = delivery_state::failed;

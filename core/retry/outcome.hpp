@@ -59,6 +59,14 @@ enum class health_effect : std::uint8_t {
   gone
 };
 
+/// Whether the payload may have caused a failure, so that the receiver might
+/// accept the next one.
+enum class payload_fault : std::uint8_t {
+  no,       ///< no response, or one about the whole endpoint
+  possible, ///< an error status
+  likely,   ///< status 500
+};
+
 /// What the result of an attempt means, in terms that every target shares.
 struct classification {
   enum class action : std::uint8_t {
@@ -71,8 +79,7 @@ struct classification {
   health_effect health = health_effect::none;
   /// `gone` because of the header `webhook-delivery: disable`.
   bool asked = false;
-  /// The receiver may have failed because of this payload alone.
-  bool payload_suspect = false;
+  payload_fault payload = payload_fault::no;
   /// With `fail`: an adaptive health policy retries it all the same.
   bool recoverable = false;
   /// How long the receiver asks not to be sent anything; not capped yet.
@@ -92,7 +99,8 @@ inline bool is_retried(const classification& verdict,
 }
 
 /// Classifies an attempt that got no response, for any kind of target.
-classification classify_fault(attempt_error error);
+/// `retry_any` is the endpoint's `retry_any_error`.
+classification classify_fault(attempt_error error, bool retry_any = false);
 
 /// What the row becomes after an attempt.
 struct settlement_plan {
@@ -108,7 +116,7 @@ struct settlement_plan {
   /// For how long the receiver asks to be left alone, all of its endpoint
   /// (Retry-After on 429 and 503, capped), whatever becomes of this delivery.
   std::chrono::milliseconds pause{0};
-  bool payload_suspect = false; ///< see `classification`
+  payload_fault payload = payload_fault::no;
   /// The part of `wait` that `pause` has added to the retry schedule's.
   std::chrono::milliseconds extension{0};
   /// The attempt is left out of `attempts_since_reset`.

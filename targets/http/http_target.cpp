@@ -4,8 +4,7 @@
 #include "targets/event_message.hpp"
 #include "targets/format.hpp"
 #include "targets/http/batch.hpp"
-#include "targets/http/rejections.hpp"
-#include "targets/http/status_rules.hpp"
+#include "targets/http/endpoint_rules.hpp"
 #include "targets/http/wire.hpp"
 
 #include <array>
@@ -33,6 +32,7 @@ public:
       auto& request = out.back().first;
       request.text_response = true;
       request.http2 = job.to->http2;
+      request.resolve_again = job.resolve_again;
       if (request.target.tls)
         request.tenant = job.to->tenant;
     }
@@ -63,20 +63,7 @@ public:
 
   classification classify(const attempt_context& attempt,
                           const attempt_result& result) const override {
-    const auto& retryable = attempt.to.retry_statuses;
-    auto verdict =
-        classify_at(result, attempt.now, retryable ? &*retryable : nullptr);
-    verdict.payload_suspect = result.status == 500;
-    verdict.failure.status = result.status.value_or(0);
-    verdict.deliberate =
-        verdict.reason == end_reason::aborted
-        || (retryable && result.status >= 300 && result.status <= 599
-            && !retryable->has(verdict.failure.status));
-    if (verdict.reason == end_reason::rejected
-        || verdict.reason == end_reason::redirected)
-      verdict.recoverable = retries_rejection(*result.status, attempt.to,
-                                              attempt.row, attempt.probe);
-    return verdict;
+    return classify_attempt(attempt, result);
   }
 
   std::unique_ptr<sender>

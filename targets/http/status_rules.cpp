@@ -52,10 +52,12 @@ classification by_expression(int status, const status_set& retryable) {
 } // namespace
 
 classification classify(const attempt_result& result,
-                        const status_set* retryable) {
+                        const status_set* retryable,
+                        const status_set* accepted) {
   if (!result.status)
     return classify_fault(result.error);
-  auto status = *result.status;
+  const int status =
+      accepted && accepted->has(*result.status) ? 200 : *result.status;
   auto verdict = retryable && status >= 300 && status <= 599
                      ? by_expression(status, *retryable)
                      : classify_status(status);
@@ -78,8 +80,9 @@ classification classify(const attempt_result& result,
 
 classification classify_at(const attempt_result& result,
                            std::chrono::sys_seconds now,
-                           const status_set* retryable) {
-  auto verdict = classify(result, retryable);
+                           const status_set* retryable,
+                           const status_set* accepted) {
+  auto verdict = classify(result, retryable, accepted);
   if (result.status != 429 && result.status != 503)
     return verdict;
   if (const auto value = find_header(result.headers, "retry-after"))

@@ -11,17 +11,19 @@ namespace postrider {
 ///
 /// `retryable`, when given, decides for the statuses 300 to 599 instead: those
 /// in it are retried and count as `transient`, the others fail. 429 stays
-/// `rate_limited` either way.
+/// `rate_limited` either way. A status in `accepted` is a success.
 ///
-/// The response header `webhook-delivery` overrides both. `disable` makes the
-/// endpoint `gone` and fails an unsuccessful delivery as such; `abort-message`
-/// fails it without affecting the endpoint.
+/// The response header `webhook-delivery` overrides all that. `disable` makes
+/// the endpoint `gone` and fails an unsuccessful delivery as such;
+/// `abort-message` fails it without affecting the endpoint.
 classification classify(const attempt_result& result,
-                        const status_set* retryable = nullptr);
+                        const status_set* retryable = nullptr,
+                        const status_set* accepted = nullptr);
 
 /// `classify`, plus the Retry-After of a 429 or 503. A date counts from `now`.
 classification classify_at(const attempt_result& result,
                            std::chrono::sys_seconds now,
-                           const status_set* retryable = nullptr);
+                           const status_set* retryable = nullptr,
+                           const status_set* accepted = nullptr);
 
 } // namespace postrider

@@ -66,6 +66,8 @@ bool model_database::apply(const asker& by, const store::settlement& one) {
   }
   if (ends(one) || one.sent)
     note_attempt(&by, one, ends(one));
+  if (one.status == 401 || one.status == 403)
+    table_.note_auth_failure(one.delivery);
   if (ends(one))
     table_.remove(one.delivery);
   else if (holds)

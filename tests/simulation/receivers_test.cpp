@@ -97,7 +97,7 @@ TEST_P(Receivers, BadPayloadsDoNotStall) {
 }
 
 TEST_P(Receivers, ARunOfBadPayloadsIsNoOutageWhateverItsStatus) {
-  for (const int status : {404, 503}) {
+  for (const int status : {401, 403, 404, 503}) {
     for (const double rate : {5, 200}) {
       const auto got =
           run_traffic({rate, 12, 3, GetParam()}, bad_payloads(30, status));
@@ -105,6 +105,29 @@ TEST_P(Receivers, ARunOfBadPayloadsIsNoOutageWhateverItsStatus) {
       EXPECT_FALSE(got.reached.contains("health: degraded"));
     }
   }
+}
+
+TEST_P(Receivers, ASizeRuleThatSuspendsDoesNotStall) {
+  const auto got = run_traffic({200, 1, 40, GetParam()}, bad_payloads(60, 403));
+  EXPECT_LE(got.first_success_after(1), 22);
+  // The rest follow at the ramp's rate, behind the retries of the 60.
+  EXPECT_EQ(got.share_within(27), 1);
+}
+
+TEST_P(Receivers, ABurstIsHeldWhileCredentialsAreRefused) {
+  const auto got = run_traffic({30, 1, 400, GetParam()}, [](const auto& seen) {
+    return quickly(seen.at < 20 ? 401 : 204);
+  });
+  EXPECT_TRUE(got.reached.contains("health: suspended"));
+  EXPECT_EQ(got.dead_letters + got.open, 0);
+}
+
+TEST_P(Receivers, ARoundOutlastsAnEmptyQueue) {
+  const auto got = run_traffic({0.1, 400, 0, GetParam()}, [](const auto& seen) {
+    return quickly(seen.event < 38 ? 403 : 204);
+  });
+  EXPECT_TRUE(got.reached.contains("health: suspended"));
+  EXPECT_EQ(got.share_within(2), 1);
 }
 
 TEST_P(Receivers, BadPayloadsAfterAnOutageArePassedInRounds) {

@@ -114,7 +114,7 @@ TEST_F(Circuit, DegradesAtMinOutageAndContinuesOnAnotherNode) {
 
 TEST_F(Circuit, DoublesItsRoundsAfterStatus500UpTo64) {
   const health_sign error{.effect = health_effect::transient,
-                          .payload_suspect = true};
+                          .payload = payload_fault::likely};
   open(error);
   for (const int expected : {2, 4, 8, 16, 32, 64, 64}) {
     for (int sent = 1; sent <= expected; ++sent) {

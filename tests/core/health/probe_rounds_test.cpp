@@ -15,14 +15,16 @@ using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
 /// Status 404, 502 or 503, for example.
-const health_report error_status{
-    .sign = {.effect = health_effect::transient, .responded = true}};
+const health_report error_status{.sign = {.effect = health_effect::transient,
+                                          .payload = payload_fault::possible}};
 const health_report timeout_report{
     .sign = {.effect = health_effect::transient, .timed_out = true}};
 const health_report refused_report{
     .sign = {.effect = health_effect::transient}};
-const health_report unauthorized{
-    .sign = {.effect = health_effect::auth, .responded = true}};
+const health_report unauthorized{.sign = {.effect = health_effect::auth,
+                                          .payload = payload_fault::possible}};
+const health_report server_error{.sign = {.effect = health_effect::transient,
+                                          .payload = payload_fault::likely}};
 
 class probed_backlog {
 public:
@@ -34,11 +36,12 @@ public:
         rules_{make_adaptive_rules({health_, policy_, pace_, [] {}, seed})} {}
 
   /// Returns how long the good delivery behind them waits.
-  double seconds_behind(int bad_payloads) {
+  double seconds_behind(int bad_payloads,
+                        const health_report& failure = error_status) {
     const auto began = now_;
     while (bad_payloads > 0)
-      bad_payloads -= send(error_status, bad_payloads);
-    send({.sign = {.effect = health_effect::clears, .responded = true}}, 1);
+      bad_payloads -= send(failure, bad_payloads);
+    send({.sign = {.effect = health_effect::clears}}, 1);
     return std::chrono::duration<double>{starts_.back() - began}.count();
   }
 
@@ -56,6 +59,11 @@ public:
     return probes;
   }
 
+  void fail_once_and_find_nothing(const health_report& failure) {
+    send(failure, 1);
+    health_ = rules_->end_empty_search(now_);
+  }
+
   std::ptrdiff_t most_requests_in(milliseconds window) const {
     std::ptrdiff_t most = 0;
     for (auto at = starts_.begin(); at != starts_.end(); ++at)
@@ -69,7 +77,7 @@ public:
 private:
   time_point next_start() const {
     if (holds(health_.state))
-      return std::max(now_, rules_->next_search().value());
+      return rules_->probe_due(now_) ? now_ : rules_->next_search().value();
     const auto probe = rules_->limits().open_circuit;
     return probe ? std::max(now_, probe->unattempted_at) : now_;
   }
@@ -114,12 +122,38 @@ TEST(ProbeRounds, PassUpTo40BadPayloadsWithinTenSeconds) {
   }
 }
 
-TEST(ProbeRounds, PassALongerRunInProportionalTime) {
-  for (const int in_flight : {1, 32})
-    for (const int run : {50, 100, 200})
-      EXPECT_LT(probed_backlog(in_flight, 20ms).seconds_behind(run),
-                1.3 * (run - 40))
-          << run << ", " << in_flight;
+TEST(ProbeRounds, PassEachFurtherBadPayloadInASecond) {
+  for (const auto& failure : {error_status, unauthorized})
+    for (const int in_flight : {1, 32})
+      for (const int run : {50, 60, 100, 190})
+        EXPECT_LT(probed_backlog(in_flight, 20ms).seconds_behind(run, failure),
+                  run - 40 + 1.5)
+            << run << ", " << in_flight;
+}
+
+TEST(ProbeRounds, PassARunOf500sInDoublingRounds) {
+  for (const auto& [run, seconds] :
+       {std::pair{6, 0.23}, {30, 1.1}, {100, 3.2}, {300, 11.5}})
+    EXPECT_LT(probed_backlog(1, 20ms).seconds_behind(run, server_error),
+              seconds);
+  probed_backlog down{1, 1ms};
+  down.fail_for(20s, server_error);
+  EXPECT_LE(down.requests(), 1'100);
+}
+
+TEST(ProbeRounds, PassBadPayloadsWhileSuspended) {
+  probed_backlog backlog{1, 20ms};
+  backlog.fail_for(1h, unauthorized);
+  ASSERT_EQ(backlog.state(), health_state::suspended);
+  EXPECT_LT(backlog.seconds_behind(39, unauthorized), 15 * 60 + 1);
+  EXPECT_EQ(backlog.state(), health_state::degraded);
+}
+
+TEST(ProbeRounds, StayOpenForADeliveryThatArrivesLater) {
+  probed_backlog backlog{1, 20ms};
+  backlog.fail_for(1h, unauthorized);
+  backlog.fail_once_and_find_nothing(unauthorized);
+  EXPECT_EQ(backlog.seconds_behind(0), 0);
 }
 
 TEST(ProbeRounds, PassBadPayloadsInTheFirstRoundAfterALongOutage) {
@@ -157,13 +191,12 @@ TEST(ProbeRounds, AreNotUsedForAShortRestart) {
 }
 
 TEST(ProbeRounds, HaveOneProbeIfThePayloadIsNotSuspected) {
-  auto retry_after = error_status;
-  retry_after.pause = 1s;
-  auto throttled = error_status;
-  throttled.sign.effect = health_effect::rate_limited;
+  const health_report retry_after{.sign = {health_effect::transient},
+                                  .pause = 1s};
+  const health_report throttled{.sign = {health_effect::rate_limited}};
   const std::pair<health_report, int> cases[] = {{error_status, 40},
                                                  {timeout_report, 1},
-                                                 {unauthorized, 1},
+                                                 {unauthorized, 40},
                                                  {retry_after, 1},
                                                  {throttled, 1}};
   for (const auto& [failure, probes] : cases) {

@@ -77,6 +77,9 @@ public:
     row.held = false;
     ++row.attempts;
   }
+  void note_auth_failure(std::int64_t id) {
+    rows_.at(id).what.auth_retried = true;
+  }
   /// Held for its endpoint, after an attempt or as it was read.
   void hold(std::int64_t id, bool tried) {
     auto& row = rows_.at(id).what;
