@@ -181,6 +181,15 @@ endpoint_fields fields_of_profile(const built_in_profile& row) {
   return out;
 }
 
+/// Sets nothing else, so that switching to it keeps an endpoint's schedule,
+/// order, body and signature.
+endpoint_fields resilient_fields() {
+  endpoint_fields out;
+  out.retry_statuses = "300-599,!410";
+  out.retry_any_error = true;
+  return out;
+}
+
 std::string template_digest(std::string_view text) {
   return "template/" + encode_base64(sha256(text));
 }
@@ -232,7 +241,7 @@ std::string fields_to_reset(const std::string& from, std::string_view to,
 
 const profile_map& built_in_profiles() {
   static const auto all = [] {
-    profile_map out;
+    profile_map out{{std::string{resilient_profile}, resilient_fields()}};
     for (const auto& row : profile_table)
       out.emplace(row.name, fields_of_profile(row));
     return out;

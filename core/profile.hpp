@@ -20,6 +20,10 @@ using profile_map = std::map<std::string, endpoint_fields, std::less<>>;
 
 const profile_map& built_in_profiles();
 
+/// The built-in profile for customers' endpoints. Configuration files may
+/// already have a profile of this name, which then replaces it.
+inline constexpr std::string_view resilient_profile = "resilient";
+
 /// Whether it is one of the five profiles of 0.2.0, whose name has effects
 /// besides its fields.
 bool is_legacy_profile(std::string_view name);

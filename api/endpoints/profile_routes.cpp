@@ -29,7 +29,7 @@ void answer_profiles(call& to, const store::endpoint_row* endpoint) {
   for (const auto& [name, fields] : policies.profiles) {
     out.begin_object();
     out.key("name").string(name);
-    out.key("built_in").boolean(built_in_profiles().contains(name));
+    out.key("built_in").boolean(!policies.declared_profiles.contains(name));
     out.key("default").boolean(name == policies.default_profile);
     write_profile_fields(out.key("fields"), fields);
     if (endpoint != nullptr)

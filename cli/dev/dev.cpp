@@ -10,6 +10,7 @@
 #include "cli/listen/receiver.hpp"
 #include "core/crypto/base64.hpp"
 #include "core/crypto/signature.hpp"
+#include "core/profile.hpp"
 #include "node/embedded/embedded_postgres.hpp"
 #include "node/embedded/local_keys.hpp"
 #include "node/node.hpp"
@@ -86,6 +87,7 @@ config::config demonstration::configure() {
   made.admin = {loopback, 0};
   made.storage.url = postgres_.url();
   made.guard.allow = {"127.0.0.0/8"};
+  made.api.default_profile = resilient_profile;
   made.log.level = options_.log_level;
   use_local_keys(folder_.path(), made);
   say("creating the schema");

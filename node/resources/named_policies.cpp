@@ -71,7 +71,7 @@ std::string_view policy_name_error(const std::string& name,
     return "must start with a letter and have up to 64 characters from a-z "
            "0-9 _ -";
   if (kind == config::resource_kind::profile)
-    return built_in_profiles().contains(name)
+    return built_in_profiles().contains(name) && name != resilient_profile
                ? "is the name of a built-in profile"
            : name == api::no_profile ? "is reserved: it means no profile"
                                      : "";
@@ -118,9 +118,11 @@ read_policies(const std::vector<config::resource>& resources,
     out.health[name] =
         store::format_health_rules(read_health_resource(*one, errors));
   for (const auto& [name, one] :
-       named_resources(resources, kind::profile, errors))
+       named_resources(resources, kind::profile, errors)) {
     out.profiles[name] = read_profile_resource(
         *one, out, settings.delivery.header_prefix, errors);
+    out.declared_profiles.insert(name);
+  }
   out.default_profile =
       api::ascii_lower(trim_whitespace(settings.api.default_profile));
   if (out.default_profile == api::no_profile)

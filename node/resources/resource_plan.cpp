@@ -199,7 +199,7 @@ private:
     if (const auto profile =
             policies_.profiles.find(draft.fields.profile.value_or(""));
         profile != policies_.profiles.end()
-        && !built_in_profiles().contains(profile->first)) {
+        && policies_.declared_profiles.contains(profile->first)) {
       api::json_writer out;
       api::write_profile_fields(out, profile->second);
       definition += out.take();
