@@ -81,6 +81,16 @@ class Compose(unittest.TestCase):
         self.assertNotEqual(first.pop("api_key"), second.pop("api_key"))
         self.assertEqual(first, second)
 
+    def test_only_a_new_installation_selects_the_profile_resilient(self):
+        def profile():
+            return self.resolve()["services"]["postrider"]["environment"].get(
+                "POSTRIDER_API__DEFAULT_PROFILE")
+
+        self.assertEqual(profile(), "resilient")
+        (self.folder / "compose.override.yaml").unlink()
+        self.create_secrets()
+        self.assertIsNone(profile())
+
     def test_services_are_private_and_start_in_order(self):
         services = self.project["services"]
         self.assertEqual(self.project["name"], "postrider")

@@ -91,6 +91,26 @@ class Package(FolderCase):
         self.assertRegex(reported["commit"], "^[0-9a-f]{12}(-dirty)?$"
                          if (SOURCE / ".git").exists() else "^unknown$")
 
+    def test_only_a_new_installation_selects_the_profile_resilient(self):
+        config = self.folder / CONFIG
+        self.dpkg("--install", self.package)
+        self.assertIn('\ndefault_profile = "resilient"\n', config.read_text())
+        self.dpkg("--purge", "postrider")
+
+        # Releases up to 0.3.0 have the file as a conffile.
+        old = self.folder / "old"
+        for name, text in {
+                CONFIG: "[api]\n", "DEBIAN/conffiles": f"/{CONFIG}\n",
+                "DEBIAN/control": "Package: postrider\nVersion: 0.3.0\n"
+                "Architecture: all\nMaintainer: none\nDescription: old\n",
+        }.items():
+            (old / name).parent.mkdir(parents=True, exist_ok=True)
+            (old / name).write_text(text)
+        run("dpkg-deb", "--build", old)
+        self.dpkg("--install", f"{old}.deb")
+        self.dpkg("--install", self.package)
+        self.assertEqual(config.read_text(), "[api]\n")
+
     def test_upgrade_removal_and_purge_keep_keys_and_data(self):
         self.dpkg("--install", self.package)
         program = self.folder / "usr/bin/postrider"

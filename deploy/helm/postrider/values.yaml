@@ -17,6 +17,9 @@ config:
     secret_key_file: credential:secret_key
   api:
     key_file: credential:api_key
+    # Recommended for customers' endpoints. It is not the chart's default, which
+    # would also change existing releases.
+    # default_profile: resilient
   node:
     # Without a CPU limit, the default would follow the host's core count.
     threads: 2
