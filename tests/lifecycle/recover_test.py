@@ -181,6 +181,10 @@ class Recover(RecoverCase):
             "jsonb_populate_recordset(null::postrider.attempt, %s)",
             json.dumps([row | {"partition": row["delivery"] % 4}
                         for row, in rows]))
+        # Beside an older node nothing is paced, so one step requeues them all.
+        sql(self.db, """
+            insert into postrider.node (id, name, migrations, role, lease_ms)
+            values (gen_random_uuid(), 'old', 160, 'api', 3600000)""")
         checked = threading.Event()
         self.addCleanup(checked.set)
         self.respond = lambda _: checked.wait() and 204
