@@ -177,6 +177,7 @@ await dashboardSuite(
         "Filter",
         "Authentication",
         "Message",
+        "Responses",
       ]);
       assert.equal(await page.getByRole("radio").count(), 0);
       await expectAccessible(page, "endpoint-new-portal");

@@ -15,7 +15,8 @@ export const sections = {
   Message: "Body format, headers and signature",
   Template: "Method, and headers and body built from the event",
   Ordering: "Which events wait for each other",
-  Retries: "Statuses, schedule and circuit breaker",
+  Responses: "Which statuses count as success",
+  Retries: "Schedule and circuit breaker",
   Limits: "Rate, concurrency and timeouts",
   Batches: "Several events in one request",
   Migration: "Your own id, and a profile of settings",
@@ -253,10 +254,6 @@ const retries = (kind: TargetKind): Field[] => [
     shortField("retry_statuses", "Statuses to retry", {
       placeholder: "404,408,425,429,5xx",
     }),
-    shortField("success_statuses", "Statuses that count as success", {
-      placeholder: "2xx",
-      hint: "Such as 2xx,302. Every 2xx always counts, and redirects are never followed.",
-    }),
   ),
   shortField("health_policy", "Circuit breaker policy", {
     placeholder: "default",
@@ -307,6 +304,13 @@ const batches = (values: Values): Field[] => [
   ),
 ];
 
+const successStatuses: Field = {
+  name: "success_statuses",
+  label: "Success statuses",
+  placeholder: "2xx",
+  hint: "Such as 2xx,302. Every 2xx always counts, and redirects are never followed.",
+};
+
 const uid: Field = {
   name: "uid",
   label: "Your id",
@@ -329,6 +333,7 @@ export const advancedFields = (
     }),
   ),
   ...inSection("Ordering", ...ordering(values)),
+  ...inSection("Responses", ...when(kind === "http", successStatuses)),
   ...inSection("Retries", ...retries(kind)),
   ...inSection("Limits", ...limits(kind)),
   ...inSection("Batches", ...when(kind === "http", ...batches(values))),
