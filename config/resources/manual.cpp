@@ -46,8 +46,8 @@ on every node. A later change to the policy reaches only the file's endpoints.
 `KEY_file` or `KEY_env` reads any string from a file (up to 64 KiB; 1 MiB for
 JSON text) or an environment variable, also inside `auth`, `headers`
 and `client_certificate`. A changed `secret` is rotated, and the old one also signs
-for 24 hours. Without `secret`, a new endpoint gets a random one and an existing
-one keeps its own.
+for 24 hours if the [scheme](signatures.md#rotation) carries several signatures.
+Without `secret`, a new endpoint gets a random one and an existing one keeps its own.
 
 ### Applying
 
