@@ -50,6 +50,8 @@ struct work {
   std::size_t prefetch_mark = 0;
   /// The endpoint's settings have changed since `row.after` was read.
   bool outdated = false;
+  /// It was read before its endpoint became strict, so `row.after` is not set.
+  bool unchecked = false;
 };
 
 struct read_query {

@@ -51,6 +51,7 @@ void delivery_intake::admit(const work& what) {
     auto latest = what;
     latest.to = of.to;
     latest.outdated = what.to->version < of.to->version;
+    latest.unchecked = what.to->order != ordering::strict;
     return admit(latest);
   }
   if (is_older(*of.to, *what.to))
@@ -186,9 +187,13 @@ void delivery_intake::update(const endpoint_ptr& to) {
       breakers_.end(*of);
     return;
   }
+  const bool becomes_strict =
+      to->order == ordering::strict && of->to->order != ordering::strict;
   gates_.reconfigure(*to);
   breakers_.update(*of, to);
   gates_.link(*of);
+  if (becomes_strict)
+    streams_.block_waiting(to->id);
   if (to->deleted || !to->withdrawn.empty())
     end_refused(
         [&](const work& what) { return what.to == to && is_cancelled(what); });

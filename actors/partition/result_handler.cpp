@@ -246,7 +246,10 @@ void result_handler::record(endpoint_gate& of, open_attempt& leader,
   for (std::size_t i = 0; i < size; ++i) {
     if (stays_open(plans_[i])) {
       any_open = true;
-      streams_.note_open(members_[i]->what);
+      auto& what = members_[i]->what;
+      if (what.to->order != ordering::strict) // it may have become so
+        what.to = of.to;
+      streams_.note_open(what);
     } else if (!any_open) {
       streams_.note_ended(members_[i]->what);
     }

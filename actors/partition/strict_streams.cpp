@@ -11,13 +11,25 @@ bool strict_streams::block_if_behind(const work& what) {
   const auto scope = what.to->scope();
   recent_.forget(scope, row);
   recent_.forget(row.endpoint, row);
-  if (!recent_.has_open_before(scope, row)
+  if (!what.unchecked && !recent_.has_open_before(scope, row)
       && !recent_.has_open_before(row.endpoint, row)
       && (row.after == 0 || recent_.predecessor_ended(scope, row)
           || has_predecessor(what)))
     return false;
   block(what);
   return true;
+}
+
+void strict_streams::block_waiting(std::int64_t endpoint) {
+  const auto is_in_stream = [this](const delivery& row) {
+    return applies_to(deliveries_.at(row.id).what);
+  };
+  for (const auto& row : queues_.take_if(endpoint, is_in_stream)) {
+    auto& open = deliveries_.at(row.id);
+    block(open.what);
+    note_open(open.what);
+    deliveries_.release(open);
+  }
 }
 
 bool strict_streams::has_predecessor(const work& what) const {

@@ -28,6 +28,10 @@ public:
   /// or are in memory.
   bool block_if_behind(const work& what);
 
+  /// The endpoint has become strict. Nobody has looked for the predecessors of
+  /// its waiting deliveries, so they are blocked and the database decides.
+  void block_waiting(std::int64_t endpoint);
+
   /// The delivery and all before it have ended, so a follower may go. Not for
   /// one that ends out of turn: its follower is blocked, and the database
   /// decides. Call after writing its outcome.

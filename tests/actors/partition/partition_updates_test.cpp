@@ -286,11 +286,10 @@ TEST_F(StrictPredecessors, NorDoesARetryThatWasReadUnderFifo) {
 }
 
 TEST_F(StrictPredecessors, NorDoesTheSuccessOfSuchARetry) {
-  claim({released(2, 0), released(3, 0)});
+  claim({released(2, 0)});
   update(make_strict);
-  const auto follower = work_of(released(4, 3));
+  const auto follower = work_of(released(3, 2));
   answer(0, answered(200));
-  answer(1, answered(200));
   expect_blocked(follower);
 }
 
@@ -302,6 +301,32 @@ TEST_F(StrictPredecessors, NorDoesARetryFromBeforeTheEndpointJoinedAGroup) {
     to.partition = options().lease.partition;
   });
   expect_blocked(work_of(released(3, 2)));
+}
+
+TEST_F(StrictPredecessors, BecomingStrictBlocksWhatWaits) {
+  claim({sample_row(2), sample_row(3), sample_row(4)});
+  update(make_strict);
+  ASSERT_EQ(settled(), (id_list{3, 4}));
+  EXPECT_EQ(last().then, store::settlement::step::block);
+  answer(0, answered(200));
+  EXPECT_EQ(sent(), (id_list{2}));
+}
+
+TEST_F(StrictPredecessors, BecomingStrictBlocksWhatWasReadBefore) {
+  const auto stale = work_of(sample_row(2));
+  claim({sample_row(9, 1, 9)});
+  update(make_strict);
+  expect_blocked(stale);
+}
+
+TEST_F(StrictPredecessors, AFailureOfARequestFromBeforeTheChangeBlocks) {
+  claim({sample_row(2)});
+  update(make_strict);
+  claim({sample_row(3)});
+  answer(0, answered(500));
+  EXPECT_EQ(sent(), (id_list{2}));
+  EXPECT_EQ(last().delivery, 3);
+  EXPECT_EQ(last().then, store::settlement::step::block);
 }
 
 TEST_F(PartitionUpdates, AStrictStreamFollowsARetryWithoutBlocking) {
