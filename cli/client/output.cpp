@@ -183,6 +183,9 @@ void print_object(const client_options& options, std::string_view json) {
   for (const auto& one : members)
     if (options.plain)
       put(fmt::format("{}\t{}\n", printable(one.key), text_of(one.value)));
+    else if (one.key == "ca_certificate"
+             && one.value.kind == api::json_kind::string)
+      put(fmt::format("{:<{}}  (PEM; --json shows it)\n", one.key, width));
     else
       put(fmt::format("{:<{}}  {}\n", printable(one.key), width,
                       tinted(text_of(one.value), colour)));

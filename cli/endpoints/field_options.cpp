@@ -4,6 +4,7 @@
 #include "cli/client/json_text.hpp"
 #include "cli/client/whole_input.hpp"
 #include "config/secret.hpp"
+#include "core/crypto/ca_bundle.hpp"
 #include "core/endpoint_field_table.hpp"
 #include "core/ordering/ordering_key.hpp"
 #include "core/text/text_decoder.hpp"
@@ -129,6 +130,19 @@ void write_batch_option(api::json_writer& out, std::vector<std::string> parts) {
   }
 }
 
+/// Checked here too, since JSON cannot carry a binary file, and a private key
+/// should not leave the machine.
+std::string read_ca_file(std::string_view option, const std::string& name) {
+  const auto file = config::read_secret_file(
+      name, config::process_environment(), ca_bundle::max_input_size);
+  if (!file.fault.empty())
+    throw failure{exit_usage, fmt::format("{} {}", option, file.fault)};
+  auto read = read_ca_bundle(file.text, "");
+  if (const auto* why = std::get_if<std::string>(&read))
+    throw failure{exit_refused, fmt::format("{}: {} {}", option, name, *why)};
+  return std::get<ca_bundle>(std::move(read)).pem;
+}
+
 template <class T>
 void write_option(api::json_writer& out, const endpoint_field& field,
                   const option_value& given) {
@@ -154,8 +168,7 @@ void write_option(api::json_writer& out, const endpoint_field& field,
   } else if (field.is_object() && given.option->count() > 0) {
     out.key(field.name).raw(json_option(std::string{field.option}, given.text));
   } else if (field.kind == text_kind::certificates && !given.text.empty()) {
-    out.key(field.name)
-        .string(read_option_file(std::string{field.option}, given.text));
+    out.key(field.name).string(read_ca_file(field.option, given.text));
   } else if (std::is_arithmetic_v<T>) {
     write_number_or_none(out, field.name, given.text);
   } else if (std::is_same_v<T, std::string> && field.kind == text_kind::plain

@@ -1,4 +1,5 @@
 """The endpoint fields `success_statuses` and `ca_certificate`."""
+import ssl
 import subprocess
 import tempfile
 import unittest
@@ -130,12 +131,16 @@ class ReceiverFields(NodeCase):
         endpoint = self.create()
         update = ("endpoints", "update", endpoint, "--ca-certificate")
         saved = "\ufeffsubject=Zürich\r\n" + CA.replace("\n", "\r\n")
-        self.run_command(*update, self.file("windows.pem", saved),
-                         "--success-statuses", "2xx, 302")
+        self.assertNotIn("BEGIN CERTIFICATE", self.run_command(
+            *update, self.file("windows.pem", saved),
+            "--success-statuses", "2xx, 302"))
         self.assertEqual(self.show(endpoint)["ca_certificate"], CA)
         self.assertEqual(self.show(endpoint)["success_statuses"], "2xx, 302")
         self.assertIn("cannot read", self.run_command(
             *update, self.folder / "missing.pem", code=2))
+        binary = self.folder / "root.cer"
+        binary.write_bytes(ssl.PEM_cert_to_DER_cert(CA))
+        self.assertIn("DER", self.run_command(*update, binary, code=6))
         self.run_command(*update, "none")
         self.assertIsNone(self.show(endpoint)["ca_certificate"])
 
