@@ -10,12 +10,14 @@ class Correction:
     call: str  # a pattern for part of the call
     path: str  # a pattern for the whole path of the difference
     appends: bool = False  # covers only a text that has gained an ending
+    also: str = ""  # an earlier release that had the same result
 
     def covers(self, release: str, call: str, path: str, then: object,
                now: object) -> bool:
         if self.appends and not str(now).startswith(str(then)):
             return False
-        return bool(release == self.release and re.search(self.call, call)
+        return bool(release in (self.release, self.also)
+                    and re.search(self.call, call)
                     and re.fullmatch(self.path, path))
 
 
@@ -71,4 +73,7 @@ CORRECTIONS = (
     Correction("0.3.0", "The error for an unknown `provider` also lists",
                r'PUT /v1/sources/.*"provider": "x"', "/body/(errors/0/)?detail",
                appends=True),
+    Correction("0.3.0", "Portal tokens can set both",
+               "^portal: GET /v1/session", "/body/endpoint_fields",
+               also="0.2.0"),
 )
