@@ -10,12 +10,13 @@ import limit_rules
 import order_rules
 import payload_rules
 import problem_rules
+import receiver_rules
 import source_rules
 from facts import Facts
 
 RULES = (delivery_rules.RULES + history_rules.RULES + limit_rules.RULES
          + order_rules.RULES + problem_rules.RULES + source_rules.RULES
-         + grant_rules.RULES + payload_rules.RULES)
+         + grant_rules.RULES + payload_rules.RULES + receiver_rules.RULES)
 
 
 def check(seen):

@@ -7,6 +7,7 @@ from checker import check
 from delivery_rules import traits_of
 from observations import (Attempt, Call, Credential, Delivery, Event, Item,
                           Login, Observations, Report, Request, Row, Version)
+from settings import RESILIENT
 
 SETTINGS = {
     "url": "http://127.0.0.1/a.0", "target": None, "types": ["*"],
@@ -16,7 +17,8 @@ SETTINGS = {
     "retry": "100ms attempts=3", "retry_statuses": None, "signature": "v1",
     "http2": True, "auth": None, "client_certificate": None,
     "method": "POST", "template": None,
-    "health_policy": "default", "max_in_flight": 32}
+    "health_policy": "default", "max_in_flight": 32,
+    "success_statuses": None, "retry_any_error": False, "ca_certificate": None}
 REPLAY = {"kind": "replay", "state": "done", "done": 1}
 
 
@@ -655,6 +657,76 @@ class SqsRules(HistoryCase):
         self.expect("order")
         self.seen.requests[0].is_direct = False
         self.expect()
+
+
+class ReceiverRules(HistoryCase):
+    def block(self, since, until):
+        self.seen.calls += [Call("block", since, since + 0.1),
+                            Call("unblock", until, until + 0.1)]
+
+    def test_a_listed_status_is_a_success_and_no_other(self):
+        delivery = self.publish(1)
+        self.send(2, delivery, 302, reason="redirected")
+        self.expect()
+        self.endpoint(success_statuses="2xx,302", retry_statuses="300-599")
+        self.expect("misjudged", "false-reason")
+        delivery.state = "succeeded"
+        delivery.attempts = [Attempt(2.2, status=302)]
+        self.expect()
+        self.endpoint()
+        self.expect("misjudged")
+
+    def test_a_retried_status_is_no_rejection(self):
+        self.send(2, self.publish(1), 405, reason="rejected")
+        for statuses, *rules in (
+                (None,), ("!500",), ("4xx,!405",), ("400-", "false-reason"),
+                (RESILIENT["retry_statuses"], "false-reason")):
+            self.endpoint(retry_statuses=statuses)
+            self.expect(*rules)
+
+    def test_a_blocked_address_ends_a_delivery_unless_it_is_retried(self):
+        self.record(3, self.publish(1), None, error="address_blocked",
+                    reason="blocked_address")
+        self.expect("false-reason")
+        self.block(2, 4)
+        self.expect()
+        self.endpoint(retry_any_error=True)
+        self.expect("false-reason")
+
+    def test_a_template_failure_ends_a_delivery_unless_it_is_retried(self):
+        self.record(2, self.publish(1, is_json=False), None,
+                    error="template_failure", reason="unusable")
+        self.endpoint(template={"set": {}})
+        self.expect()
+        self.endpoint(template={"set": {}}, retry_any_error=True)
+        self.expect("false-reason")
+
+    def test_a_private_ca_needs_the_endpoints_own_trust(self):
+        self.endpoint(ca_certificate="PEM")
+        self.send(4, self.publish(3)).origin = "private"
+        self.expect()
+        self.patch(1, ca_certificate=None)
+        self.expect("untrusted")
+
+    def test_only_a_resolving_proxy_may_reach_a_blocked_address(self):
+        request = self.send(3, self.publish(1))
+        request.origin = "blockable"
+        self.expect()
+        self.block(2, 4)
+        self.expect("sent-while-blocked")
+        request.is_proxied, self.seen.proxied_origins = True, {"blockable"}
+        self.expect("sent-while-blocked")
+        self.seen.proxy_resolves = True
+        self.expect()
+
+    def test_the_proxy_is_used_for_all_but_no_proxy(self):
+        request = self.send(2, self.publish(1))
+        request.origin, self.seen.proxied_origins = "http", {"http"}
+        self.expect("wrong-route")
+        request.is_proxied = True
+        self.expect()
+        self.seen.proxied_origins = set()
+        self.expect("wrong-route")
 
 
 class ProblemRules(HistoryCase):

@@ -9,7 +9,7 @@ from datetime import datetime
 import harness
 from observations import LEASE, Call
 from outages import Outages
-from settings import MIN_TIMEOUT
+from settings import HOSTS, MIN_TIMEOUT
 
 MAX_NODES = 3
 CONFIG = {
@@ -17,7 +17,7 @@ CONFIG = {
     "api.key_file": str(harness.API_KEY), "api.max_batch": 5000,
     "api.max_body": "3MiB",
     "storage.secret_key_file": str(harness.MASTER_KEY),
-    "guard.allow": ["127.0.0.1/32"], "guard.brokers": ["127.0.0.1/32"],
+    "guard.allow": sorted({*HOSTS.values()}), "guard.brokers": ["127.0.0.1/32"],
     "http.ca_file": str(harness.TLS_CERT), "http.timeout": f"{MIN_TIMEOUT}s",
     "http.connect_timeout": f"{MIN_TIMEOUT}s",
     # Longer than any profile's request timeout, so that a drain can finish.
@@ -126,17 +126,21 @@ class Cluster:
         if not gracefully and node.role != "api":
             self.outages.crashes.append(time.time())
 
-    def reload_all(self, config):
+    def reload_all(self, action, config, detail=""):
         began = time.time()
         self.config = self.config | config
         for node in self.live:
             node.reload(config)
-        self.calls.append(Call("reload_all", began, time.time(),
-                               detail=config["retention.payloads"]))
+        self.calls.append(Call(action, began, time.time(), detail=detail))
 
     def perform(self, step):
         if step["do"] == "reload_all":
-            self.reload_all(step["config"])
+            self.reload_all("reload_all", step["config"],
+                            step["config"]["retention.payloads"])
+            return
+        if step["do"] in ("block", "unblock"):
+            denied = [HOSTS["blockable"]] if step["do"] == "block" else []
+            self.reload_all(step["do"], {"guard.deny": denied})
             return
         began = time.time()
         node = self.node(step["node"])

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
 from observations import LEASE
+from statuses import succeeds
 
 # Stands for the manual's "about a second". A node that is stalled for this
 # long loses its leases.
@@ -112,6 +113,15 @@ class Facts:
 
     def settings_at(self, endpoint, at):
         return self.settings(endpoint, at, at)[0]
+
+    def settings_of(self, delivery, until=math.inf):
+        """Every version that an attempt of the delivery may have had."""
+        return self.settings(delivery.endpoint, self.event(delivery).began,
+                             until)
+
+    def may_have_succeeded(self, request):
+        return any(succeeds(settings, request.status) for settings
+                   in self.settings(request.endpoint, 0, request.arrived))
 
     def periods(self, endpoint, start, stop):
         """Each `start` call, and when the next `stop` call began and ended."""

@@ -9,6 +9,7 @@ import random
 
 from lifetime_generator import add_lifetimes
 from outage_generator import add_outages
+from receiver_generator import add_receivers
 from settings import (AT_START, BACKLOG_LIMITS, ENDPOINT_FIELDS, GRANTS,
                       GROUP_FIELDS, LARGE_BYTES, LARGE_STREAMS, PROVIDERS,
                       RELOADABLE, SHARED_SOURCES, SOURCES, WEBHOOKS, draw)
@@ -228,4 +229,6 @@ def generate(seed):
         "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}
     # With its own random stream, which leaves the rest of the script as it is.
     script["config"] |= draw(random.Random(f"paused {seed}"), BACKLOG_LIMITS)
-    return add_outages(add_lifetimes(script, seed, SECONDS), seed, SECONDS)
+    for add in add_lifetimes, add_outages, add_receivers:
+        script = add(script, seed, SECONDS)
+    return script

@@ -56,6 +56,19 @@ class Generator(unittest.TestCase):
         self.assertLessEqual({"retry", "cancel", "erase"}, {
             step["do"] for step in steps if step.get("pick") == ["large"]})
 
+    def test_the_fixed_seeds_cover_the_receiver_settings(self):
+        scripts = list(map(generate, SHORT_SEEDS))
+        endpoints = [one for script in scripts
+                     for tenant in script["tenants"].values()
+                     for one in tenant["endpoints"].values()]
+        self.assertEqual({None, True}, {
+            one["ca_certificate"] for one in endpoints
+            if one["url"] == "private"})
+        self.assertLessEqual({None, "resilient"}, {
+            one["profile"] for one in endpoints if one["url"] == "blockable"})
+        self.assertEqual({None, False, True}, {
+            script["config"].get("http.proxy_resolves") for script in scripts})
+
     def test_shrinking_keeps_only_the_cause(self):
         def failing_tenants(script):
             return [name for name, tenant in script["tenants"].items()

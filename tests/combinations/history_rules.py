@@ -5,6 +5,7 @@ from collections import Counter
 from facts import GRACE, response_of, retry_option, violation
 from observations import OPEN_STATES
 from settings import MAX_TIMEOUT, MIN_TIMEOUT
+from statuses import is_refusal
 
 
 def may_be_unrecorded(facts, request):
@@ -44,8 +45,9 @@ def requests_are_recorded(facts):
         missing = Counter(one.status for one in requests
                           if not may_be_unrecorded(facts, one)) - recorded
         if missing.total() > unanswered:
-            repeated = any(one.status in (200, "broker")
-                           and one.status in missing for one in requests[:-1])
+            repeated = any(
+                (one.status == "broker" or facts.may_have_succeeded(one))
+                and one.status in missing for one in requests[:-1])
             yield violation("duplicate" if repeated else "unrecorded",
                             f"no attempt for the response {list(missing)}",
                             delivery)
@@ -58,9 +60,7 @@ def summary_matches_attempts(facts):
         attempts = delivery.attempts
         if (not attempts or not attempts[-1].final
                 or attempts[-1].outcome != delivery.state
-                or delivery.attempt_count != sum(one.sent for one in attempts)
-                or any(one.status == 200 and one.outcome != "succeeded"
-                       for one in attempts)):
+                or delivery.attempt_count != sum(one.sent for one in attempts)):
             yield violation("inconsistent", "its state or count contradicts "
                             "its attempts", delivery)
         ends = [one for one in attempts[:-1] if one.final or one.reason]
@@ -121,16 +121,21 @@ def has_cause(facts, delivery, attempt, since):
             # targets.md, "SQS": a message may have 1 MiB.
             return event.is_large and any(settings["url"].startswith("sqs")
                                           for settings in versions)
-        case "rejected":
-            return attempt.status in (400, 401, 422) or attempt.status and any(
-                settings["retry_statuses"] for settings in versions)
-        case "redirected":
-            return attempt.status == 302
+        case "rejected" | "redirected":
+            return attempt.status and (attempt.status == 302) == (
+                attempt.reason == "redirected") and any(
+                is_refusal(settings, attempt.status) for settings in versions)
+        case "blocked_address":
+            return attempt.error == "address_blocked" and any(
+                call.began < attempt.ended + GRACE and since < unblocked + GRACE
+                for call, _, unblocked in facts.periods("", "block", "unblock")
+            ) and not all(settings["retry_any_error"] for settings in versions)
         case "gone":
             return attempt.status == 410
         case "unusable":
             return (attempt.error == "template_failure" and not event.is_object
                     and any("set" in (settings["template"] or {})
+                            and not settings["retry_any_error"]
                             for settings in versions))
     return False
 

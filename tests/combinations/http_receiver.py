@@ -9,9 +9,12 @@ import tempfile
 import threading
 import time
 from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass, field
 from pathlib import Path
 
+from forward_proxy import SOURCE_ADDRESS
 from harness import TLS_CERT, TLS_KEY, poll
+from settings import HOSTS
 from wire import decode
 from ports import free_port
 
@@ -35,6 +38,7 @@ http {
     location @reset { return 444; }
     location / {
       proxy_pass http://127.0.0.1:%(backend)d;
+      proxy_set_header X-Origin %(origin)s;
       proxy_set_header X-Protocol $server_protocol;
       proxy_set_header X-Certificate $ssl_client_fingerprint;
     }
@@ -58,6 +62,10 @@ def response_to(mode, body):
             return 500, ""
         case "rejects_poison" if b"poison" in body:
             return 422, ""
+        case "rejects_large" if len(body) > 600:
+            return 403, ""
+        case "302":
+            return 302, "Location: /moved\r\n"
     return int(mode) if mode.isdigit() else 200, ""
 
 
@@ -80,7 +88,9 @@ class Handler(socketserver.StreamRequestHandler):
             return False
         method, path, _ = lines[0].split()
         request = decode(path[1:], headers, body, method)
-        request.is_direct = "x-protocol" not in headers
+        request.origin = headers.get("x-origin", self.server.origin)
+        request.is_proxied = self.client_address[0] == SOURCE_ADDRESS
+        request.is_direct = not ("x-protocol" in headers or request.is_proxied)
         mode = self.server.modes.get(request.endpoint, "healthy")
         request.status, extra = response_to(mode, body)
         self.server.requests.append(request)
@@ -106,21 +116,49 @@ class HttpReceiver(socketserver.ThreadingTCPServer):
     daemon_threads = True
     request_queue_size = 1024
 
-    def __init__(self, requests):
-        super().__init__(("127.0.0.1", 0), Handler)
-        self.requests = requests
-        self.modes = {}
-        self.ports = {"http": self.server_address[1]}
+    def __init__(self, origin, requests, modes):
+        super().__init__((HOSTS[origin], 0), Handler)
+        self.origin, self.requests, self.modes = origin, requests, modes
+
+
+@dataclass
+class Origins:
+    """The receiver behind each of `HOSTS`."""
+    requests: list
+    private_ca: str
+    modes: dict = field(default_factory=dict)
+    ports: dict = field(default_factory=dict)
+
+
+def issue_certificate(folder, name, *options):
+    """Returns the files of a new certificate and its key."""
+    files = folder / f"{name}.crt", folder / f"{name}.key"
+    subprocess.run(
+        ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
+         "ec_paramgen_curve:P-256", "-noenc", "-subj", f"/CN={name}",
+         "-out", files[0], "-keyout", files[1], *options],
+        check=True, capture_output=True)
+    return files
 
 
 @contextmanager
-def tls_proxy(backend):
+def listening(origin, requests, modes):
+    with HttpReceiver(origin, requests, modes) as server:
+        threading.Thread(target=server.serve_forever).start()
+        try:
+            yield server.server_address[1]
+        finally:
+            server.shutdown()
+
+
+@contextmanager
+def tls_proxy(origin, backend, certificate, key):
     """Yields the port of an nginx that forwards to the port `backend`."""
     with tempfile.TemporaryDirectory() as folder:
         port = free_port()
         Path(folder, "config").write_text(NGINX_CONFIG % {
-            "port": port, "backend": backend, "certificate": TLS_CERT,
-            "key": TLS_KEY})
+            "port": port, "backend": backend, "certificate": certificate,
+            "key": key, "origin": origin})
         with subprocess.Popen([NGINX, "-p.", "-cconfig", "-estderr"],
                               cwd=folder) as nginx:
             try:
@@ -133,12 +171,20 @@ def tls_proxy(backend):
 @contextmanager
 def http_receiver(requests, with_tls):
     """Yields a receiver that appends to `requests`."""
-    with HttpReceiver(requests) as server, ExitStack() as stack:
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        ca, ca_key = issue_certificate(folder, "ca")
+        origins = Origins(requests, ca.read_text())
+        for origin in "http", "blockable":
+            origins.ports[origin] = stack.enter_context(
+                listening(origin, requests, origins.modes))
         if with_tls:
-            server.ports["https"] = stack.enter_context(
-                tls_proxy(server.ports["http"]))
-        threading.Thread(target=server.serve_forever).start()
-        try:
-            yield server
-        finally:
-            server.shutdown()
+            private = issue_certificate(
+                folder, "private", "-CA", ca, "-CAkey", ca_key,
+                "-addext", f"subjectAltName=IP:{HOSTS['private']}",
+                "-addext", "basicConstraints=CA:FALSE")
+            for origin, files in (("https", (TLS_CERT, TLS_KEY)),
+                                  ("private", private)):
+                origins.ports[origin] = stack.enter_context(
+                    tls_proxy(origin, origins.ports["http"], *files))
+        yield origins

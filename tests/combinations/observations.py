@@ -97,7 +97,9 @@ class Request:
     status: int | str = 200  # or "hang", "reset", "broker"
     traits: dict = field(default_factory=dict)  # what it shows of the settings
     is_authentic: bool = True
-    is_direct: bool = False  # it came through neither nginx nor RabbitMQ
+    is_direct: bool = False  # it came through no proxy, nginx or RabbitMQ
+    origin: str = ""  # the `url` of the script, if it came over HTTP
+    is_proxied: bool = False  # known only without TLS
 
     @property
     def was_queued(self):
@@ -169,6 +171,8 @@ class Observations:
     """Everything about one tenant. Endpoints go by their script names."""
     tenant: str
     paused_max: float = math.inf
+    proxied_origins: set[str] = field(default_factory=set)
+    proxy_resolves: bool = False
     versions: dict[str, list[Version]] = field(default_factory=dict)
     events: dict[str, Event] = field(default_factory=dict)
     # What was handed to sources, and the events that each key has in the end.

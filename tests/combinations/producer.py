@@ -43,6 +43,8 @@ def has_slow_event(step):
 def random_event(rng, name, step, position):
     key, type_, account = map(rng.choice, ("abcdef", TYPES, "xxy"))
     note = "poison" if rng.random() < 0.15 else "x" * rng.choice([0, 9, 600])
+    if position < step.get("long_notes", 0):
+        note = "x" * 600
     if "large" in step:
         # As JSON, these pass every filter and share a stream.
         key, type_, account = "a", "order.paid", "x"

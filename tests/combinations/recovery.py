@@ -25,6 +25,19 @@ def distant_retries(tenant, endpoint):
             if row["attempts"] and is_far_ahead(row.get("due_at"))]
 
 
+def running_operations(tenant):
+    return list(tenant.cluster.rows(
+        f"/v1/operations?state=running&tenant={tenant.name}"))
+
+
+def retries_its_template(tenant, endpoint):
+    """Each such event would hold up a strict stream for its whole schedule."""
+    return tenant.fields[endpoint].get("template") and any(
+        row.get("error") == "template_failure" and not row["final"]
+        for row in tenant.cluster.get(
+            f"/v1/attempts?endpoint={tenant.ids[endpoint]}&limit=5")["data"])
+
+
 def skip_long_waits(tenant, endpoint, health, enables):
     def perform(action, **more):
         tenant.perform({"do": action, "endpoint": endpoint, **more})
@@ -36,8 +49,11 @@ def skip_long_waits(tenant, endpoint, health, enables):
         enables[endpoint] += 1
         perform("enable")
     rate = tenant.fields[endpoint].get("rate")
-    if rate and health["open"] > 5 * rate:
+    # A replay adds deliveries only as fast as the endpoint takes them.
+    if rate and (health["open"] > 5 * rate or running_operations(tenant)):
         perform("patch", fields={"rate": None})
+    if retries_its_template(tenant, endpoint):
+        perform("patch", fields={"template": None})
     if any("1h" in version.settings["retry"].split()
            for version in tenant.seen.versions[endpoint]):
         for delivery in distant_retries(tenant, endpoint):
@@ -57,7 +73,7 @@ def remaining_work(tenant, enables):
 
     rows = tenant.sources.outboxes.rows(tenant.name)
     work = [sum(row.state == "waiting" for row in rows),
-            count("/v1/operations?state=running"),
+            sum(1 + row["done"] for row in running_operations(tenant)),
             count("/v1/deliveries?state=scheduled")]
     for endpoint, public_id in tenant.ids.items():
         health = endpoint in tenant.fields and tenant.read(
@@ -78,6 +94,10 @@ def recover(tenant):
         if tenant.receiver.modes.get(endpoint, "healthy") != "healthy":
             tenant.perform({"do": "respond", "endpoint": endpoint,
                             "mode": "healthy"})
+    for endpoint, fields in list(tenant.fields.items()):
+        if fields["url"] == "private" and not fields.get("ca_certificate"):
+            tenant.perform({"do": "patch", "endpoint": endpoint,
+                            "fields": {"ca_certificate": True}})
     enables, waited = Counter(), Counter()
     # Counting only the sleeps gives a loaded machine more time.
     while (any(work := remaining_work(tenant, enables))

@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager, suppress
 import psycopg2
 from cluster import Cluster, unix_time
 from facts import Facts
+from forward_proxy import with_proxy
 from harness import PollTimeout, database, poll, sql
 from http_receiver import http_receiver
 from observations import Attempt, Delivery
@@ -205,7 +206,8 @@ def run(script, broker_port, folder):
             closing(Outboxes(app_db)) as outboxes, \
             closing(SqsReceiver(grants, receiver.modes, requests,
                                 folder)) as sqs, \
-            closing(Cluster(own, script["config"], {
+            with_proxy(script["config"]) as config, \
+            closing(Cluster(own, config, {
                 "source": sources_of(script, outboxes, queue),
                 "grant": list(map(sqs.grant, grants))}, folder)) as cluster:
         tenants = set_up(script, cluster, receiver, broker, sqs, outboxes,

@@ -1,7 +1,8 @@
 """Which servers a script needs besides PostgreSQL, and how to avoid them."""
+from settings import TLS_ORIGINS
 
 # A `url` or `via` that needs a server, and the closest one that does not.
-PLAIN = {"https": "http", "amqp": "http", "queue": "outbox"}
+PLAIN = {"https": "http", "private": "http", "amqp": "http", "queue": "outbox"}
 
 
 def choices(script):
@@ -22,7 +23,7 @@ def needs_rabbitmq(script):
 
 
 def needs_nginx(script):
-    return "https" in used(script)
+    return bool(used(script) & TLS_ORIGINS)
 
 
 def make_plain(script):

@@ -67,6 +67,19 @@ ENDPOINT_FIELDS = {
              {"type": "basic", "username": "only-a-key"}, "in the URL"],
     "client_certificate": [None, None, True],
 }
+# The runner replaces `ca_certificate` with the CA of the origin `private`.
+RECEIVER_FIELDS = {
+    "success_statuses": [None, None, "2xx,302", "2xx,302", "200,302,404"],
+    "retry_any_error": [False, True],
+    "ca_certificate": [None, True, True],
+}
+RESILIENT = {"retry_statuses": "300-599,!410", "retry_any_error": True}
+# The values of `url` that lead to the HTTP receiver. The certificate of
+# `private` is from a CA that the nodes do not trust, and the address of
+# `blockable` is in guard.deny for some seconds.
+HOSTS = {"http": "127.0.0.1", "https": "127.0.0.1", "private": "127.0.0.1",
+         "blockable": "127.0.0.2"}
+TLS_ORIGINS = {"https", "private"}
 SET_BY_RUNNER = {"tenant", "uid", "secret"}
 # PATCH accepts these only so that a fetched endpoint can be sent back.
 READ_ONLY = {"condition",
@@ -108,6 +121,9 @@ AT_START = {
     "delivery.notify": ["on", "on", "off"],
     "node.threads": [1, 2],
 }
+SEARCH_DOMAINS = {"http.search_domains": [False, True]}
+# The runner replaces `http.proxy` with a URL.
+PROXY = {"http.proxy": [True], "http.no_proxy": [[], [HOSTS["blockable"]]]}
 
 
 def draw(rng, table):
@@ -119,4 +135,5 @@ def unknown_fields(openapi):
     schemas = openapi["components"]["schemas"]
     writable = {*schemas["NewEndpoint"]["properties"],
                 *schemas["EndpointChange"]["properties"]}
-    return writable - set(ENDPOINT_FIELDS) - SET_BY_RUNNER - READ_ONLY
+    return writable - {*ENDPOINT_FIELDS, *RECEIVER_FIELDS, *SET_BY_RUNNER,
+                       *READ_ONLY}

@@ -6,7 +6,7 @@ tenant side by side. That also gives a race several chances to recur.
 import json
 import random
 
-from settings import ENDPOINT_FIELDS
+from settings import ENDPOINT_FIELDS, RECEIVER_FIELDS
 
 # Per run.
 MAX_VARIANTS = 40
@@ -55,7 +55,8 @@ def smaller(rng, tenant):
                      if "count" in step else step for step in steps
                      if "count" not in step or rng.random() > share]
     if choice > 3 or rng.random() < 0.3:
-        kept = [field for field in ENDPOINT_FIELDS if rng.random() > share]
+        kept = [field for field in ENDPOINT_FIELDS | RECEIVER_FIELDS
+                if rng.random() > share]
         endpoints = {
             name: {field: fields[field] for field in kept if field in fields}
             for name, fields in endpoints.items()}

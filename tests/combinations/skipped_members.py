@@ -3,6 +3,7 @@ import math
 from itertools import pairwise
 
 from observations import LEASE
+from statuses import is_retried, succeeds
 
 JOIN_MARGIN = 2
 
@@ -24,10 +25,11 @@ def joining(facts, endpoint):
 
 def harmless_statuses(facts, endpoint):
     """circuit-breaker.md: those that cannot open the circuit."""
-    retries_rejections = any(
-        (settings["retry_statuses"] or "").startswith(("4xx", "400-"))
-        for settings in facts.settings(endpoint))
-    return {200, "broker", None} | (set() if retries_rejections else {400, 422})
+    return {"broker", None} | {
+        status for status in (200, 302, 400, 404, 405, 422)
+        if all(succeeds(settings, status) or status in (400, 405, 422)
+               and not is_retried(settings, status)
+               for settings in facts.settings(endpoint))}
 
 
 def failing(facts, endpoint):

@@ -52,17 +52,17 @@ def rows_show_outcomes(facts):
                             deliveries=tuple(sum(endpoints, [])))
 
 
-def accepted_by(request, at):
+def accepted_by(facts, request, at):
     # The consumer of the broker's queue lags behind the confirmation.
     return (request.signed <= at if request.status == "broker"
-            else request.status == 200 and request.arrived <= at)
+            else facts.may_have_succeeded(request) and request.arrived <= at)
 
 
 def marks_follow_acceptance(facts):
     for row, endpoints in rows_with_deliveries(facts):
         for deliveries in endpoints:
             if (row.marked_at and outcome_at_endpoint(deliveries) == "accepted"
-                    and not any(accepted_by(request, row.marked_at)
+                    and not any(accepted_by(facts, request, row.marked_at)
                                 for one in deliveries
                                 for request in facts.requests[one.id])):
                 yield Violation("marked-early", f"{row.key} was marked before "

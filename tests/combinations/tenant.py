@@ -2,11 +2,13 @@
 import math
 import time
 
-from harness import TLS_CERT, TLS_KEY, sql
+from harness import TLS_CERT, TLS_KEY, poll, sql
 from observations import Call, Observations, Version
 from producer import Producer
+from settings import HOSTS, RESILIENT, TLS_ORIGINS
 from source_producer import SourceProducer
 from sqs_receiver import REGION
+from statuses import status_set
 from wire import SECRET
 
 # For the fields that a shrunk script leaves out.
@@ -14,12 +16,25 @@ DEFAULTS = {"url": "http", "types": ["*"], "retry": "500ms attempts=100",
             "signature": "v1", "timeout_seconds": None, "format": "raw"}
 
 
+def assert_resilient(settings, fields):
+    """The profile supplies the fields that the endpoint was not given."""
+    if not fields.keys() & RESILIENT:
+        assert (status_set(settings["retry_statuses"])
+                == status_set(RESILIENT["retry_statuses"])), settings
+        assert settings["retry_any_error"], settings
+
+
 class Tenant:
     def __init__(self, name, cluster, receiver, broker, sqs, outboxes, queue):
         self.name, self.cluster = name, cluster
         self.receiver, self.broker, self.sqs = receiver, broker, sqs
+        config = cluster.config
         self.seen = Observations(
-            name, cluster.config.get("health.paused_max", math.inf))
+            name, config.get("health.paused_max", math.inf),
+            {origin for origin, host in HOSTS.items()
+             if config.get("http.proxy")
+             and host not in config.get("http.no_proxy", [])},
+            config.get("http.proxy_resolves", False))
         self.sources = SourceProducer(cluster, self.seen, outboxes, queue)
         self.producer = Producer(cluster, self.seen, self.sources)
         self.ids = {}
@@ -31,8 +46,14 @@ class Tenant:
             cluster.request(0, "PUT", f"/v1/tenants/{name}", {})
 
     def call(self, step, method, path, body=None, subject="", detail=""):
-        call, response = self.cluster.request(step.get("node", 0), method,
-                                              path, body)
+        def unless_blocked():
+            call, response = self.cluster.request(step.get("node", 0), method,
+                                                  path, body)
+            # A URL is refused while its address is in guard.deny.
+            return None if (call.status == 422 and b"address_blocked"
+                            in response.body) else (call, response)
+
+        call, response = poll(unless_blocked)
         call.action, call.endpoint = step["do"], step["endpoint"]
         call.subject = subject
         call.detail = detail if call.status < 300 else response.body[:600]
@@ -46,6 +67,8 @@ class Tenant:
         address = f"{endpoint}.{self.revisions[endpoint]}"
         body = {"auth": None, "batch": None} | fields | {
             "target": None, "client_certificate": None}
+        if fields.get("ca_certificate"):
+            body["ca_certificate"] = self.receiver.private_ca
         if fields["format"] == "cloudevents-binary":
             body["batch"] = None
         if scheme == "sqs":
@@ -61,7 +84,7 @@ class Tenant:
                 "batch": None, "method": "POST",
                 "target": fields.get("target", {}) | {
                     "exchange": self.broker.exchange, "routing_key": address}}
-        if scheme == "https" and fields.get("client_certificate"):
+        if scheme in TLS_ORIGINS and fields.get("client_certificate"):
             body["client_certificate"] = {"certificate": TLS_CERT.read_text(),
                                           "key": TLS_KEY.read_text()}
         port = self.receiver.ports[scheme]
@@ -69,7 +92,9 @@ class Tenant:
         if body["auth"] == "in the URL":
             login = "user:test@"
             del body["auth"]
-        return body | {"url": f"{scheme}://{login}127.0.0.1:{port}/{address}"}
+        protocol = "https" if scheme in TLS_ORIGINS else "http"
+        return body | {
+            "url": f"{protocol}://{login}{HOSTS[scheme]}:{port}/{address}"}
 
     def respond(self, endpoint, mode):
         self.receiver.modes[endpoint] = mode
@@ -84,6 +109,8 @@ class Tenant:
             0, "POST", "/v1/endpoints", self.body_of(endpoint) | {
                 "tenant": self.name, "uid": endpoint, "secret": SECRET})
         assert call.status < 300, response.body
+        if fields.get("profile") == "resilient":
+            assert_resilient(response.json(), fields)
         self.ids[endpoint] = response.json()["id"]
         self.seen.versions[endpoint] = [
             Version(call.began, call.ended, response.json())]
