@@ -18,9 +18,11 @@ postrider_test(net_client_test UNITE LABEL unit SHARDS 4
 postrider_test_over_http2(net_client_test LABEL unit
   TESTS HttpClient.* HttpClientCases.* HttpClientDeadline.* HttpClientIdentity.*
     HttpClientPool.* HttpClientProxy.* HttpClientSettings.* HttpClientStall.*
-    HttpClientTls.* HttpClientToken.* HttpClientMove.* IdleTlsLimit.*
+    HttpClientTls.* HttpClientToken.* HttpClientMove.* HttpClientOwnCa.*
+    IdleTlsLimit.*
   EXCEPT *Unasked* *OnceAByteHasCome *PeerSpeaksNoTls *AThousandAtOnce*
-    *IsResetAtOnce HttpClientPool.NeverFailsOnAStaleConnection)
+    *IsResetAtOnce HttpClientPool.NeverFailsOnAStaleConnection
+    HttpClientMove.ADial* HttpClientMove.*TunnelToAName)
 
 # In networks of its own.
 postrider_test(egress_test LABEL unit SOURCES egress_test.cpp

@@ -48,7 +48,7 @@ protected:
 
   testing::certificates authority;
   const decltype(authority.issue({})) files =
-      authority.issue({.names = {"DNS:shop.example"}});
+      authority.issue({.names = {"DNS:shop.example", "DNS:localhost"}});
   std::atomic<record> now{record::old_host};
   testing::dns_server names{
       [this](const testing::dns_question&) -> std::optional<addresses> {
@@ -131,6 +131,52 @@ TEST_F(HttpClientMove, StoppingCancelsAProbeThatAwaitsItsLookup) {
   ASSERT_TRUE(eventually([&] { return client.gauges().active == 1; }));
   client.stop();
   EXPECT_EQ(probe.get().error, attempt_error::cancelled);
+}
+
+TEST_F(HttpClientMove, ADialToTheOldAddressServesOnlyItsOwnRequest) {
+  std::atomic<bool> released{false};
+  // It delays the first tunnel, and itself answers what is sent through one.
+  const receiver proxy{[&](const arrival& one) -> script {
+    if (one.target == "/")
+      return answer(one.connection == 0 ? 503 : 200);
+    EXPECT_TRUE(eventually([&] { return one.connection > 0 || released; }));
+    return {write("HTTP/1.1 200 OK\r\n\r\n"), keep};
+  }};
+  auto options = settings();
+  options.proxy = std::get<url>(parse_url(proxy.url()));
+  client.apply(make_settings(options));
+  auto plain = request();
+  plain.target.tls = false;
+  auto slow = start(plain);
+  ASSERT_TRUE(proxy.wait_for(1));
+  now = record::new_host;
+  auto probe = plain;
+  probe.resolve_again = true;
+  EXPECT_EQ(post(client, probe).status, 200);
+  released = true;
+  EXPECT_EQ(slow.get().status, 503);
+  EXPECT_EQ(post(client, plain).status, 200);
+}
+
+TEST_F(HttpClientMove, AProbeReplacesAnOldTunnelToAName) {
+  if (!testing::proxy_process::there())
+    GTEST_SKIP() << "the package tinyproxy-bin is not installed";
+  const testing::proxy_process proxy;
+  auto options = settings();
+  options.proxy = std::get<url>(parse_url(proxy.url()));
+  options.proxy_resolves = true;
+  client.apply(make_settings(options));
+  auto local = request();
+  local.target.host = "localhost";
+  ASSERT_EQ(post(client, local).status, 503);
+  for (int second = 0; second < 10; ++second) {
+    std::this_thread::sleep_for(1s);
+    EXPECT_TRUE(post(client, local).connection_reused);
+  }
+  local.resolve_again = true;
+  const auto probe = post(client, local);
+  EXPECT_EQ(probe.status, 503);
+  EXPECT_FALSE(probe.connection_reused);
 }
 
 TEST_F(HttpClientMove, AProbeLeavesATunnelToTheOldAddress) {

@@ -182,7 +182,7 @@ TEST_F(ResolvingProxy, TheSettingSkipsNoCheckWithoutAProxy) {
 TEST_F(ResolvingProxy, BrokerStreamsAreStillResolvedAndChecked) {
   struct listener final : stream_handler {
     std::promise<attempt_error> ended;
-    void on_connected() override { ended.set_value(attempt_error::none); }
+    void on_connected() override {}
     void on_bytes(std::string_view) override {}
     void on_tick(std::chrono::steady_clock::time_point) override {}
     void on_closed(attempt_error error, const std::string&) override {
@@ -195,7 +195,9 @@ TEST_F(ResolvingProxy, BrokerStreamsAreStillResolvedAndChecked) {
     client.open_stream(std::get<url>(parse_url(at("blocked.example"))), nullptr,
                        20s, handler);
   });
-  EXPECT_EQ(handler->ended.get_future().get(), attempt_error::address_blocked);
+  auto ended = handler->ended.get_future();
+  ASSERT_EQ(ended.wait_for(20s), std::future_status::ready);
+  EXPECT_EQ(ended.get(), attempt_error::address_blocked);
   EXPECT_EQ(proxy.connections(), 0);
 }
 
