@@ -168,7 +168,7 @@ class PackedHistory(unittest.TestCase):
         wanted = sql(self.db, """
             select event, endpoint from postrider.attempt
             where outcome = 'succeeded' and endpoint <= 1000
-            order by delivery""")
+            order by endpoint, delivery""")
         self.pack()
         with node(self.db, "node.name=worker"):
             sql(self.db, "delete from postrider.replayed")
@@ -179,7 +179,7 @@ class PackedHistory(unittest.TestCase):
                 "GET", f"/v1/operations/{started['id']}")["state"] == "done")
         self.assertEqual(sql(self.db, """
             select event, endpoint from postrider.replayed
-            order by delivery"""), wanted)
+            order by endpoint, delivery"""), wanted)
 
     def test_the_status_view(self):
         self.assert_unchanged_by_packing(

@@ -118,7 +118,9 @@ std::map<std::int64_t, replay_backlog> find_backlogs(transaction& work,
     return out;
   const auto counted =
       std::clamp(20'000 / static_cast<int>(pace.lanes.size()), 100, 4'000);
-  work.exec0("set local enable_seqscan = off");
+  // The rollback restores the planner's settings for the rest of the step.
+  work.exec0("savepoint backlogs");
+  walk_only(work);
   for (const auto& row : work.exec_params(backlogs_sql, number_array(endpoints),
                                           number_array(ids), counted)) {
     auto& backlog = out[row["endpoint"].as<std::int64_t>()];
@@ -130,7 +132,7 @@ std::map<std::int64_t, replay_backlog> find_backlogs(transaction& work,
         row["requests"].as<int>() * (batch ? batch->max_events : 1);
     backlog.ahead = row["ahead"].as<int>();
   }
-  work.exec0("set local enable_seqscan to default");
+  work.exec0("rollback to backlogs; release backlogs");
   return out;
 }
 
