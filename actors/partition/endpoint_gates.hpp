@@ -57,7 +57,8 @@ struct endpoint_gate {
   /// Its place in its tenant's queue.
   std::optional<tenant_limits::waiter> seat;
   success_rate recent;
-  bool failing = false;     ///< its last attempt was a transient failure
+  /// When its latest run of transient failures began, if that goes on.
+  std::optional<time_point> failing_since;
   std::uint64_t probed = 0; ///< the last `permit::probe` that was used
   bottleneck delayed_by = bottleneck::none; ///< since the last sample
   bool stalling = false; ///< its last request timed out or was throttled

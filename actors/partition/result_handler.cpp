@@ -99,7 +99,7 @@ bool result_handler::conclude(open_attempt& leader, attempt_result& result) {
     queues_.stop_awaiting(of.to->id);
   // With the same jitter the members are due together, and form a batch again.
   const auto jitter = options.around.chance();
-  const auto plan = plan_for(leader, result, jitter);
+  const auto plan = plan_for(of, leader, result, jitter);
   if (is_local_failure(leader, result, plan)) {
     defer(of, leader);
     return false;
@@ -108,7 +108,7 @@ bool result_handler::conclude(open_attempt& leader, attempt_result& result) {
   for (const auto* open : members_)
     plans_.push_back(open == &leader || plan.state == delivery_state::succeeded
                          ? plan
-                         : plan_for(*open, result, jitter));
+                         : plan_for(of, *open, result, jitter));
   if (batched && split(of, leader, result, plan))
     return true;
   breakers_.report(of, leader, result, plan);
@@ -116,7 +116,8 @@ bool result_handler::conclude(open_attempt& leader, attempt_result& result) {
   return true;
 }
 
-settlement_plan result_handler::plan_for(const open_attempt& open,
+settlement_plan result_handler::plan_for(const endpoint_gate& of,
+                                         const open_attempt& open,
                                          const attempt_result& result,
                                          double random) const {
   const auto& options = context_.options;
@@ -128,7 +129,8 @@ settlement_plan result_handler::plan_for(const open_attempt& open,
                                       result);
   return plan_attempt(
       to, row, verdict, time_left(row, context_.now() - open.what.read_at),
-      random, {options.health, options.retry_after_max}, result.error);
+      random, {options.health, options.retry_after_max}, result.error,
+      open.started - of.failing_since.value_or(open.started));
 }
 
 /// Whether this node is to blame, not the receiver.

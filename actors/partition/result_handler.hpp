@@ -38,7 +38,7 @@ public:
 private:
   bool finish(std::int64_t ticket, attempt_result& result);
   bool conclude(open_attempt& leader, attempt_result& result);
-  settlement_plan plan_for(const open_attempt& open,
+  settlement_plan plan_for(const endpoint_gate& of, const open_attempt& open,
                            const attempt_result& result, double random) const;
   bool is_local_failure(const open_attempt& leader,
                         const attempt_result& result,

@@ -11,9 +11,27 @@ namespace {
 /// timeout lets nothing pass the retry.
 constexpr std::chrono::seconds broker_outage_wait{4};
 
-bool has_default_broker_retry(const endpoint& to) {
+bool has_default_retry(const endpoint& to) {
   static const auto& standard = *find_retry_policy("default");
-  return to.kind != target_kind::http && to.retry == standard;
+  return to.retry == standard;
+}
+
+bool has_default_broker_retry(const endpoint& to) {
+  return to.kind != target_kind::http && has_default_retry(to);
+}
+
+/// Whether a first retry has met the same short outage as the first attempt.
+/// It is then repeated, since the next delay is far longer than that outage. On
+/// a busy endpoint, the circuit breaker holds such retries instead.
+bool is_short_outage(const endpoint& to, const delivery& row,
+                     const health_policy& configured, health_effect effect,
+                     std::chrono::nanoseconds failing_for) {
+  constexpr std::chrono::seconds shortest_first_delay{4};
+  constexpr std::chrono::seconds longest{10};
+  return to.retry_any_error && effect == health_effect::transient
+         && failing_for >= shortest_first_delay && failing_for < longest
+         && row.max_attempts <= 0 && attempts_since_reset(row) == 1
+         && has_default_retry(to) && has_adaptive_health(to, configured);
 }
 
 retry_policy broker_outage_policy(retry_policy out) {
@@ -87,7 +105,8 @@ settlement_plan plan_attempt(const endpoint& to, const delivery& row,
                              const classification& verdict,
                              std::chrono::milliseconds left, double random,
                              const retry_settings& settings,
-                             attempt_error error) {
+                             attempt_error error,
+                             std::chrono::nanoseconds failing_for) {
   const bool is_outage =
       row.max_attempts <= 0
       && is_broker_outage(to, settings.health, verdict.health, error);
@@ -99,10 +118,14 @@ settlement_plan plan_attempt(const endpoint& to, const delivery& row,
            limit != to.retry.max_attempts)
     own.emplace(to.retry).max_attempts = limit;
   const auto& policy = own ? *own : to.retry;
-  const int made = (is_outage ? row.attempts : attempts_since_reset(row)) + 1;
+  const bool repeats =
+      !is_outage
+      && is_short_outage(to, row, settings.health, verdict.health, failing_for);
+  const int made = (is_outage ? row.attempts : attempts_since_reset(row))
+                   + (repeats ? 0 : 1);
   auto plan = plan_settlement(verdict, policy, made, left, random,
                               settings.retry_after_max);
-  plan.outside_schedule = is_outage;
+  plan.outside_schedule = is_outage || repeats;
   if (!verdict.recoverable || !has_adaptive_health(to, settings.health))
     return plan;
   if (const auto wait = next_wait(policy, made, random, verdict.failure);

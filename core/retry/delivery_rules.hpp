@@ -67,12 +67,14 @@ health_policy health_policy_for(const endpoint& to,
 bool has_adaptive_health(const endpoint& to, const health_policy& configured);
 
 /// As `plan_settlement`, under the limits of this row and the endpoint's health
-/// policy.
+/// policy. `failing_for` is how long every attempt of the endpoint had failed
+/// when this one began.
 settlement_plan plan_attempt(const endpoint& to, const delivery& row,
                              const classification& verdict,
                              std::chrono::milliseconds left, double random,
                              const retry_settings& settings,
-                             attempt_error error = attempt_error::none);
+                             attempt_error error = attempt_error::none,
+                             std::chrono::nanoseconds failing_for = {});
 
 /// Adjusts the plan for an endpoint whose deliveries are being held.
 void hold_retry(settlement_plan& plan, const endpoint& to,

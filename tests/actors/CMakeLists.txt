@@ -18,6 +18,7 @@ postrider_test(actors_test UNITE LABEL unit
     partition/partition_test.cpp
     partition/partition_trials_test.cpp
     partition/partition_updates_test.cpp
+    partition/short_outage_test.cpp
     partition/partition_watch_test.cpp
     supervision/pulse_test.cpp
     reader/endpoint_cache_test.cpp
