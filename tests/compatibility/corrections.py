@@ -3,6 +3,14 @@ import re
 from dataclasses import dataclass
 
 
+def without(name: str, names: object) -> object:
+    """Takes a list of objects, or a text that lists names."""
+    if isinstance(names, list):
+        return [one for one in names
+                if not isinstance(one, dict) or one.get("name") != name]
+    return str(names).replace(f", {name}", "")
+
+
 @dataclass(frozen=True)
 class Correction:
     release: str  # whose recorded result no longer holds
@@ -11,10 +19,13 @@ class Correction:
     path: str  # a pattern for the whole path of the difference
     appends: bool = False  # covers only a text that has gained an ending
     also: str = ""  # an earlier release that had the same result
+    adds: str = ""  # covers only a list that has gained an item of this name
 
     def covers(self, release: str, call: str, path: str, then: object,
                now: object) -> bool:
         if self.appends and not str(now).startswith(str(then)):
+            return False
+        if self.adds and without(self.adds, now) != then:
             return False
         return bool(release in (self.release, self.also)
                     and re.search(self.call, call)
@@ -76,4 +87,7 @@ CORRECTIONS = (
     Correction("0.3.0", "Portal tokens can set both",
                "^portal: GET /v1/session", "/body/endpoint_fields",
                also="0.2.0"),
+    Correction("0.3.0", "applies only where you select it",
+               'GET /v1/profiles|"profile": "missing"',
+               "/body/(data|(errors/0/)?detail)", adds="resilient"),
 )
