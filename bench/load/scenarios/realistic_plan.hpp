@@ -24,7 +24,7 @@ struct realistic_options {
   std::chrono::milliseconds duration{60'000};
   std::chrono::milliseconds outage{20'000};
   std::chrono::milliseconds drain{10'000};
-  double min_on_time = 0; ///< percent; 0: report only
+  double min_on_time = 0;                   ///< percent; 0: report only
   std::chrono::milliseconds max_arrival{0}; ///< 0: report only
 };
 
