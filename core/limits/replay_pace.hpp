@@ -21,6 +21,7 @@ struct replay_place {
   static replay_place end() {
     return {"ffffffff-ffff-ffff-ffff-ffffffffffff", 0};
   }
+  // NOLINTNEXTLINE(modernize-use-nullptr): Clang 14 misreads the default
   friend auto operator<=>(const replay_place&, const replay_place&) = default;
 };
 
