@@ -43,7 +43,12 @@ class Resilient(NodeCase):
         own = {"ordering": "strict", "retry": "1m 1h", "format": "envelope",
                "signature": "v1 svix", "timeout_seconds": 7}
         plain = self.create(profile=None, **own)
+        declared = self.create(profile=None)
+        harness.sql(self.db, "update postrider.endpoint set managed = true "
+                    "where url = %s and id = (select max(id) from "
+                    "postrider.endpoint)", declared["url"])
         others = [
+            self.read(declared),
             self.create(profile="svix"),
             self.create(profile=None, retry_statuses="500-599"),
             self.create(url=f"amqp://127.0.0.1:{PORT}/", target={"exchange": "e"},
