@@ -22,7 +22,7 @@ bottleneck bottleneck_of(const partition_context& context, const lines& queues,
     return bottleneck::tenant_limit;
   const auto queued = queues.bottleneck_of(endpoint);
   // Timeouts take long to open the circuit; more parallelism is no remedy.
-  if (queued != bottleneck::none && of.failing_since
+  if (queued != bottleneck::none && of.failing
       && context.now() - of.recent.last() >= context.options.health.min_outage)
     return bottleneck::circuit_breaker;
   if (queued == bottleneck::concurrency && of.running < of.to->max_in_flight)

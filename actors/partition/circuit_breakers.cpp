@@ -160,10 +160,11 @@ void circuit_breakers::report(endpoint_gate& of, const open_attempt& leader,
   if (held_probe)
     of.trying = 0;
   const bool succeeded = plan.effect == health_effect::clears;
-  if (plan.effect == health_effect::transient)
-    of.failing_since = of.failing_since.value_or(leader.started);
-  else
+  of.failing = plan.effect == health_effect::transient;
+  if (!of.failing)
     of.failing_since.reset();
+  else if (row.attempts == 0)
+    of.failing_since = of.failing_since.value_or(leader.started);
   const bool timed_out = !result.status
                          && (result.error == attempt_error::timeout_response
                              || result.error == attempt_error::write_timeout

@@ -57,7 +57,9 @@ struct endpoint_gate {
   /// Its place in its tenant's queue.
   std::optional<tenant_limits::waiter> seat;
   success_rate recent;
-  /// When its latest run of transient failures began, if that goes on.
+  bool failing = false; ///< its last attempt was a transient failure
+  /// The start of the earliest first attempt in that run of failures. Retries
+  /// begin no outage, since their payloads may be the cause.
   std::optional<time_point> failing_since;
   std::uint64_t probed = 0; ///< the last `permit::probe` that was used
   bottleneck delayed_by = bottleneck::none; ///< since the last sample

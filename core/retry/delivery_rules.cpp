@@ -27,7 +27,8 @@ bool is_short_outage(const endpoint& to, const delivery& row,
                      const health_policy& configured, health_effect effect,
                      std::chrono::nanoseconds failing_for) {
   constexpr std::chrono::seconds shortest_first_delay{4};
-  constexpr std::chrono::seconds longest{10};
+  // Includes the probe that a circuit breaker sends after 10 s.
+  constexpr std::chrono::seconds longest{12};
   return to.retry_any_error && effect == health_effect::transient
          && failing_for >= shortest_first_delay && failing_for < longest
          && row.max_attempts <= 0 && attempts_since_reset(row) == 1

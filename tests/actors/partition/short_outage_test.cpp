@@ -43,7 +43,16 @@ TEST_F(ShortOutage, RepeatsTheFirstRetryWithoutCountingIt) {
   EXPECT_TRUE(last().outside_schedule);
 }
 
-TEST_F(ShortOutage, EndsAfterTenSeconds) {
+TEST_F(ShortOutage, IncludesTheTenthSecondAndEndsSoonAfter) {
+  pass(5s);
+  EXPECT_LE(send(2, 1, 503), 6s);
+  pass(2s);
+  EXPECT_GE(send(1, 1, 503), 24s);
+}
+
+TEST_F(ShortOutage, DoesNotBeginWithARetry) {
+  send(2, 0, 200);
+  send(4, 1, 503);
   pass(5s);
   EXPECT_GE(send(1, 1, 503), 24s);
 }
