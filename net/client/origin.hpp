@@ -13,10 +13,10 @@ struct origin {
   bool tls = false;
   std::string host;
   std::uint16_t port = 0;
-  std::string identity; ///< of the client certificate
+  std::string identity;    ///< of the client certificate
   std::string authorities; ///< the id of the endpoint's CAs
-  bool broker = false;  ///< SSRF protection applied the rules for brokers
-  bool http2 = false;   ///< was offered, whatever the server chose
+  bool broker = false;     ///< SSRF protection applied the rules for brokers
+  bool http2 = false;      ///< was offered, whatever the server chose
 };
 
 origin origin_of(const http_request& request);

@@ -147,16 +147,19 @@ TEST_F(Http2, StaysWithinTinyWindows) {
 }
 
 TEST_F(Http2, AStreamWithoutAWindowDelaysNoOther) {
-  const http2_server server{at_first([](http2_peer& peer) {
+  std::promise<void> begun;
+  const http2_server server{at_first([&](http2_peer& peer) {
     peer.replenish = false;
     peer.window_update(0, 1 << 20);
+    EXPECT_TRUE(peer.read_until([&] { return peer.requests.contains(1); }));
+    begun.set_value();
     answer_some(peer, 10);
     EXPECT_EQ(peer.requests.at(1).body.size(), 65'535U);
     peer.window_update(1, 1 << 20);
     answer_all(peer);
   })};
   auto large = send(to(server, std::string(200'000, 'x')));
-  ASSERT_TRUE(eventually([&] { return server.connections() == 1; }));
+  begun.get_future().wait();
   expect_delivered(send_numbered(server, 10));
   EXPECT_EQ(large.get().status, 200);
 }

@@ -51,7 +51,8 @@ class Resilient(NodeCase):
             self.read(declared),
             self.create(profile="svix"),
             self.create(profile=None, retry_statuses="500-599"),
-            self.create(url=f"amqp://127.0.0.1:{PORT}/", target={"exchange": "e"},
+            self.create(url=f"amqp://127.0.0.1:{PORT}/",
+                        target={"exchange": "e"},
                         auth={"type": "basic", "username": "u",
                               "password": "p"})]
         [switch] = commands("profiles.md", "Resilient")
