@@ -57,6 +57,8 @@ protected:
 };
 
 TEST_F(Purge, CostsTheSameHoweverManyWentBeforeUnderAnOldSnapshot) {
+  // `key_pages` would count what autovacuum reads too.
+  db("alter table postrider.event_key set (autovacuum_enabled = false)");
   add_old_keys(40'000);
   db("analyze postrider.event_key");
   sql dump{url};
