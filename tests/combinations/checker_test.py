@@ -7,7 +7,7 @@ from checker import check
 from delivery_rules import traits_of
 from observations import (Attempt, Audit, Call, Counts, Credential, Delivery,
                           Event, Item, Login, Observations, Report, Request,
-                          Row, Version)
+                          Row, SourceCounts, Version)
 from settings import BYSTANDER, RESILIENT
 
 SETTINGS = {
@@ -815,6 +815,11 @@ class ProxyFailure(HistoryCase):
             self.seen.transitions["a"] = [(4, state)]
             self.expect("misblamed")
 
+    def test_the_runner_does_not_excuse_a_suspension_by_ending_it(self):
+        self.seen.transitions["a"] = [(4, "suspended")]
+        self.call(8, "enable")
+        self.expect("misblamed")
+
     def test_a_timeout_excuses_the_blame(self):
         self.report("errors", "receiver")
         delivery = self.publish(1)
@@ -846,6 +851,17 @@ class MissedRules(HistoryCase):
         for count, live in (0, 0), (2, 2), (1, 0):
             self.audit(count, self.missed, live=live)
             self.expect("miscounted")
+
+    def test_a_waiting_retry_counts(self):
+        for count, *rules in (1, "miscounted"), (2,), (3, "miscounted"):
+            self.seen.waiting = self.counts(count), {"a": {"d1", "d2"}}
+            self.expect(*rules)
+
+    def test_a_source_counts_its_unpublished_rows(self):
+        for listed, *rules in (0, "miscounted"), (3,):
+            self.seen.source_counts = [
+                SourceCounts("outbox", 3, {"condition": 3, "list": listed})]
+            self.expect(*rules)
 
     def test_the_sums_are_those_of_the_endpoints(self):
         self.audit(1, self.missed)

@@ -8,7 +8,8 @@ import math
 import random
 
 from lifetime_generator import add_lifetimes
-from missed_generator import add_bulk_actions, add_proxy_failure
+from missed_generator import (add_bulk_actions, add_proxy_failure,
+                              add_waiting_retries)
 from outage_generator import add_outages
 from receiver_generator import add_receivers
 from settings import (AT_START, BACKLOG_LIMITS, ENDPOINT_FIELDS, GRANTS,
@@ -231,6 +232,6 @@ def generate(seed):
     # With its own random stream, which leaves the rest of the script as it is.
     script["config"] |= draw(random.Random(f"paused {seed}"), BACKLOG_LIMITS)
     for add in (add_lifetimes, add_outages, add_receivers, add_bulk_actions,
-                add_proxy_failure):
+                add_proxy_failure, add_waiting_retries):
         script = add(script, seed, SECONDS)
     return script

@@ -2,6 +2,7 @@
 
 It runs when everything else has been observed, and keeps its calls and requests
 apart, so that the other rules still see the failures that a script left behind.
+Only `count_retries` is a step of a script.
 """
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -10,16 +11,17 @@ from dataclasses import replace
 
 from bulk_actions import act_on_selection
 from facts import Facts
-from missed_rules import lacks, miscounts, nothing_lacks
+from missed_rules import lacks, miscounted_retries, miscounts, nothing_lacks
 from observations import REPORT_WITHIN, Audit, Counts
 from recovery import recover
+from settings import DISTANT_RETRY
 
 # With these, a healthy receiver accepts every event in time.
 WORKING_FIELDS = {"url": "http", "template": None, "rate": None,
                   "retry": "500ms attempts=100"}
 
 
-def read_counts(tenant):
+def read_counts(tenant, others_are_idle):
     """The requests go to different nodes."""
     cluster, scope = tenant.cluster, f"tenant={tenant.name}"
     rows = list(cluster.rows("/v1/missed?"))
@@ -34,26 +36,51 @@ def read_counts(tenant):
             "list": listed.get(tenant.ids[endpoint], 0)}
         if live["more"] or condition.get("missed_more"):
             counts.capped.add(endpoint)
-    others = sum(listed[row["id"]] for row in rows
-                 if row.get("tenant") != tenant.name)
     counts.sums = {
         "list": cluster.get(f"/v1/missed?{scope}", 0)["totals"]["events"],
         "tenant": cluster.get(f"/v1/tenants/{tenant.name}",
                               1)["condition"].get("missed", 0),
-        "overview": cluster.get(f"/v1/overview?{scope}", 2)["missed"]["events"],
-        "overview of all, less the other tenants":
-            cluster.get("/v1/overview")["missed"]["events"] - others}
+        "overview": cluster.get(f"/v1/overview?{scope}", 2)["missed"]["events"]}
+    if others_are_idle:
+        others = sum(listed[row["id"]] for row in rows
+                     if row.get("tenant") != tenant.name)
+        counts.sums["overview of all, less the other tenants"] = (
+            cluster.get("/v1/overview")["missed"]["events"] - others)
     return counts
+
+
+def await_reading(read, violations, readings=REPORT_WITHIN):
+    """Returns the first reading that is right, or else the last one."""
+    for _ in range(readings):
+        reading = read()
+        if not any(violations(reading)):
+            break
+        time.sleep(1)
+    return reading
 
 
 def await_counts(tenant, expected):
-    """Returns the first reading that is right, or else the last one."""
-    for _ in range(REPORT_WITHIN):
-        counts = read_counts(tenant)
-        if not any(miscounts(counts, expected)):
-            break
-        time.sleep(1)
-    return counts
+    return await_reading(lambda: read_counts(tenant, others_are_idle=True),
+                         lambda counts: miscounts(counts, expected))
+
+
+def only_refused(tenant, endpoint):
+    """The deliveries that the receiver has seen and not accepted."""
+    seen = [(item.delivery, request.status)
+            for request in list(tenant.receiver.requests)
+            if request.endpoint == endpoint for item in request.items]
+    return ({delivery for delivery, _ in seen}
+            - {delivery for delivery, status in seen if status == 200})
+
+
+def count_retries(tenant):
+    """recovery.md: they count once the endpoint has a problem."""
+    tenant.seen.waiting = await_reading(
+        lambda: (read_counts(tenant, others_are_idle=False),
+                 {endpoint: only_refused(tenant, endpoint)
+                  for endpoint, fields in tenant.fields.items()
+                  if fields["retry"] == DISTANT_RETRY}),
+        lambda reading: miscounted_retries(*reading), 2 * REPORT_WITHIN)
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""Adds actions on many endpoints at once, and a failure of the nodes' proxy.
+"""Adds actions on many endpoints, a failure of the proxy, and waiting retries.
 
 They have their own random streams, so the rest of a seed's script is the same
 with and without them.
@@ -6,7 +6,7 @@ with and without them.
 import random
 
 from lifetime_generator import insert
-from settings import BYSTANDER
+from settings import BYSTANDER, DISTANT_RETRY
 
 ACTIONS = ["recover_all", "dismiss", "acknowledge", "acknowledge",
            "unacknowledge"]
@@ -56,4 +56,22 @@ def add_proxy_failure(script, seed, seconds):
     for action in "break_proxy", "repair_proxy":
         insert(script["steps"], {"at": at, "do": action, "node": 0})
         at = round(at + rng.uniform(6, 8), 3)
+    return script
+
+
+def add_waiting_retries(script, seed, seconds):
+    """A tenant whose receivers refuse some events, which are then counted."""
+    rng = random.Random(f"retries {seed}")
+    name = f"t{len(script['tenants'])}"
+    endpoints = {name + letter: {"url": "http", "retry": DISTANT_RETRY,
+                                 "ordering": ordering, "ordering_key": "event"}
+                 for letter, ordering in zip("abc", ["none", "fifo", "strict"])}
+    steps = [
+        *({"at": 0, "do": "respond", "endpoint": endpoint, "mode": "poison"}
+          for endpoint in endpoints),
+        {"at": 0, "do": "publish", "seed": rng.randrange(10**6), "via": "batch",
+         "count": 24, "payload_lifetime": "1h", "node": rng.randrange(6)},
+        {"at": seconds, "do": "count_retries"}]
+    script["tenants"][name] = {"endpoints": endpoints, "steps": steps,
+                               "grant": "file"}
     return script

@@ -95,6 +95,30 @@ def counts_equal_what_receivers_lack(facts):
             yield found
 
 
+def miscounted_retries(counts, refused):
+    for found in miscounts(counts, {endpoint: Lack(ids, ids)
+                                    for endpoint, ids in refused.items()}):
+        found.message = f"while retries wait, {found.message}"
+        yield found
+
+
+def waiting_retries_are_counted(facts):
+    if facts.seen.waiting:
+        yield from miscounted_retries(*facts.seen.waiting)
+
+
+def miscounted_rows(counts):
+    if set(counts.values.values()) != {counts.unpublished}:
+        yield Violation("miscounted", f"the source {counts.source} has "
+                        f"{counts.unpublished} unpublished rows, but the "
+                        f"counts are {counts.values}")
+
+
+def failed_rows_are_counted(facts):
+    for counts in facts.seen.source_counts:
+        yield from miscounted_rows(counts)
+
+
 def recovery_sends_what_was_counted(facts):
     if not (audit := facts.seen.audit):
         return
@@ -117,4 +141,5 @@ def recovery_sends_what_was_counted(facts):
                                     and one.event == min(wrong)))
 
 
-RULES = [counts_equal_what_receivers_lack, recovery_sends_what_was_counted]
+RULES = [counts_equal_what_receivers_lack, waiting_retries_are_counted,
+         failed_rows_are_counted, recovery_sends_what_was_counted]

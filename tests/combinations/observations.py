@@ -179,6 +179,14 @@ class Counts:
 
 
 @dataclass
+class SourceCounts:
+    """One reading of a source's missed events, by where they were read."""
+    source: str
+    unpublished: int  # its rows that have no event
+    values: dict[str, int]
+
+
+@dataclass
 class Audit:
     """The last recovery, which no other rule sees; see `missed_audit`."""
     before: Counts
@@ -222,3 +230,7 @@ class Observations:
     # The endpoints for which an incident was announced.
     incidents: set[str] = field(default_factory=set)
     audit: Audit | None = None
+    # While retries wait: the counts, and what each receiver has only refused.
+    waiting: tuple[Counts, dict[str, set[str]]] | None = None
+    # Sources are shared, so only the first tenant has these.
+    source_counts: list[SourceCounts] = field(default_factory=list)

@@ -94,7 +94,9 @@ def only_operators_acknowledge(facts):
 def has_only_the_proxy_to_blame(facts, endpoint):
     """Its receiver accepted everything, and nobody changed anything."""
     return (facts.calls("", "break_proxy")
-            and not any(call.endpoint == endpoint for call in facts.seen.calls)
+            # The runner enables an endpoint that has been suspended.
+            and not any(call.endpoint == endpoint and call.action != "enable"
+                        for call in facts.seen.calls)
             and facts.seen.versions[endpoint][0].settings.get("description")
             == BYSTANDER
             # A frozen or overloaded node cannot tell who was slow.

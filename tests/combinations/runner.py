@@ -22,6 +22,7 @@ from problem_watch import ProblemWatch, await_reports, \
 from rebalance import rebalancing
 from recovery import recover
 from servers import needs_nginx, needs_rabbitmq, used
+from source_audit import audit_sources
 from source_rules import rows_show_outcomes
 from sqs_receiver import SqsReceiver
 from tenant import Tenant
@@ -236,6 +237,8 @@ def run(script, broker_port, folder):
             await_removals(tenant, ended)
             read_incidents(tenant)
         audit_missed(tenants, requests)
+        tenants[0].seen.source_counts = audit_sources(
+            cluster, outboxes, TABLES.keys() & used(script))
     requests.sort(key=lambda request: request.arrived)
     recovered = {request for tenant in tenants
                  for request in tenant.seen.audit.requests}

@@ -126,6 +126,8 @@ SEARCH_DOMAINS = {"http.search_domains": [False, True]}
 PROXY = {"http.proxy": [True], "http.no_proxy": [[], [HOSTS["blockable"]]]}
 # The description of an endpoint whose only trouble is the proxy's failure.
 BYSTANDER = "bystander"
+# Its retries wait for longer than a script runs.
+DISTANT_RETRY = "1h attempts=50"
 
 
 def draw(rng, table):

@@ -4,6 +4,7 @@ import time
 
 from bulk_actions import act_on_selection
 from harness import TLS_CERT, TLS_KEY, poll, sql
+from missed_audit import count_retries
 from observations import Call, Observations, Version
 from producer import Producer
 from settings import HOSTS, RESILIENT, TLS_ORIGINS
@@ -155,6 +156,8 @@ class Tenant:
         self.producer.await_filters()
         if step["do"] == "reset_row":
             self.sources.reset_row(step)
+        elif step["do"] == "count_retries":
+            count_retries(self)
         elif step["do"] == "set_lifetime":
             self.call(step | {"endpoint": ""}, "PATCH",
                       f"/v1/tenants/{self.name}",

@@ -68,7 +68,10 @@ def try_script(name, script, options):
                             ("logins", "uses of a grant")))
     recovered = sum(len(request.items) for seen in observations
                     for request in seen.audit.requests)
-    totals += f", {recovered} missed and recovered, {time.time() - began:.0f} s"
+    waiting = sum(len(refused) for seen in observations if seen.waiting
+                  for refused in seen.waiting[1].values())
+    totals += (f", {recovered} missed and recovered, {waiting} counted while "
+               f"waiting, {time.time() - began:.0f} s")
     if not findings:
         print(f"{name}: ok ({totals})", flush=True)
         shutil.rmtree(folder)
