@@ -1,6 +1,7 @@
 #include "api/events/event_catalog.hpp"
 
 #include "api/events/event_example.hpp"
+#include "core/text/text_decoder.hpp"
 
 namespace postrider::api {
 
@@ -65,8 +66,9 @@ bool event_catalog_document::add(const store::event_type_row& type) {
   out.key("operationId").string(type.name).key("summary").string(type.name);
   out.key("description").string(type.fields.description);
   if (const auto group = type.fields.group.value_or(""); !group.empty()) {
-    groups_.insert(group);
-    out.key("tags").begin_array().string(group).end_array();
+    const auto& tag =
+        groups_.try_emplace(fold_case(group), group).first->second;
+    out.key("tags").begin_array().string(tag).end_array();
     out.key("x-svix-group-name").string(group); // which the import reads
   }
   if (type.fields.deprecated.value_or(false))
@@ -87,8 +89,8 @@ json_writer event_catalog_document::finish(std::string_view title,
   out.key("info").begin_object().key("title").string(title);
   out.key("version").string(version).end_object();
   out.key("tags").begin_array();
-  for (const auto& group : groups_)
-    out.begin_object().key("name").string(group).end_object();
+  for (const auto& [folded, tag] : groups_)
+    out.begin_object().key("name").string(tag).end_object();
   out.end_array();
   out.key("webhooks").raw(webhooks_.end_object().take());
   out.key("components").begin_object();

@@ -5,7 +5,7 @@
 #include "store/catalog/events/event_types.hpp"
 
 #include <cstddef>
-#include <set>
+#include <map>
 #include <string>
 #include <string_view>
 
@@ -30,7 +30,8 @@ private:
   json_writer webhooks_;
   std::size_t webhook_bytes_ = 0;
   schema_components components_{max_bytes};
-  std::set<std::string> groups_;
+  /// Each group's first spelling, by its name in lower case.
+  std::map<std::string, std::string> groups_;
 };
 
 } // namespace postrider::api

@@ -233,6 +233,14 @@ class Fields(CatalogCase):
 
 
 class Export(CatalogCase):
+    def test_groups_that_differ_in_case_are_one_tag(self):
+        self.put("order.paid", group="Orders")
+        self.put("order.sent", group="orders")
+        document = self.api.call("GET", CATALOG)
+        self.assertEqual(document["tags"], [{"name": "Orders"}])
+        sent = document["webhooks"]["order.sent"]["post"]
+        self.assertEqual(sent["tags"], ["Orders"])
+
     def test_the_document_has_the_visible_types(self):
         self.assertEqual(self.api.call("GET", CATALOG)["webhooks"], {})
         self.put(

@@ -75,7 +75,8 @@ const explosive = {
   $defs: Object.fromEntries(
     Array.from({ length: 41 }, (_, n) => {
       const next = n < 40 ? { $ref: `#/$defs/d${n + 1}` } : {};
-      return [`d${n}`, { properties: { a: next, b: { items: next }, c: next } }];
+      const properties = { a: next, b: { items: next }, c: next };
+      return [`d${n}`, { properties, description: `*${"long ".repeat(199)}text*` }];
     }),
   ),
 };
@@ -85,7 +86,7 @@ await dashboardSuite(async ({ node, receiver, test }) => {
   await put("order.paid", { description, schema, group: "Orders" });
   await put("order.settled", {
     description: "Use `order.paid` instead.",
-    group: "Orders",
+    group: "orders",
     deprecated: true,
   });
   await put("user.joined", {
@@ -146,6 +147,8 @@ await dashboardSuite(async ({ node, receiver, test }) => {
     assert.equal(await page.locator(".markdown :is(img, script, b)").count(), 0);
     await sees(page, "This list is incomplete.");
     assert.equal(await page.locator(".field-list > li").count(), 300);
+    // Only the first 40,000 characters of descriptions are parsed.
+    assert.equal(await page.locator(".field-list em").count(), 39);
   });
 
   await test("a test sends the sample that it shows", async ({ page, open }) => {

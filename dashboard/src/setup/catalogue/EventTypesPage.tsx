@@ -16,6 +16,7 @@ import { TypeBadges } from "./TypeBadges";
 import {
   type EventType,
   groupsOf,
+  isSameGroup,
   matchingTypes,
   useCatalogue,
   validationLabels,
@@ -75,7 +76,7 @@ function Catalogue({ types }: { types: EventType[] }): VNode {
   const [text, setText] = useState(q);
   const titles = groupsOf(types).flatMap(([title]) => title || []);
   const found = matchingTypes(types, text).filter(
-    (type) => !group || type.group === group,
+    (type) => !group || isSameGroup(type.group ?? "", group),
   );
   const remember = (chosen: string) =>
     redirect("/event-types", { q: text, group: chosen });
@@ -98,7 +99,7 @@ function Catalogue({ types }: { types: EventType[] }): VNode {
             <span>Group</span>
             <select
               aria-label="Group"
-              value={group}
+              value={titles.find((title) => isSameGroup(title, group)) ?? group}
               onChange={(event) => remember(event.currentTarget.value)}
             >
               <option value="">All groups</option>

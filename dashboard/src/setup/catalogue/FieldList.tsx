@@ -9,6 +9,8 @@ import { type Property, propertiesOf } from "./properties";
 const maxValues = 40;
 const maxDescription = 2000;
 const maxIndent = 4;
+/** Parsing can take quadratic time, so later descriptions stay plain text. */
+const maxMarkdown = 40_000;
 
 function Values({ values }: { values: string[] }): VNode {
   return (
@@ -25,7 +27,9 @@ function Values({ values }: { values: string[] }): VNode {
   );
 }
 
-function Field({ row }: { row: Property }): VNode {
+function Field(props: { row: Property; plain: boolean }): VNode {
+  const { row, plain } = props;
+  const description = row.description.slice(0, maxDescription);
   return (
     <li class={`level-${Math.min(row.depth, maxIndent)}`}>
       <div class="field-name">
@@ -35,9 +39,7 @@ function Field({ row }: { row: Property }): VNode {
         {row.deprecated && <Badge tone="warn">Deprecated</Badge>}
       </div>
       {row.variant && <p class="field-rule">Only {row.variant}</p>}
-      {row.description && (
-        <Markdown text={row.description.slice(0, maxDescription)} />
-      )}
+      {description && <Markdown text={description} plain={plain} />}
       {row.values.length > 0 && <Values values={row.values} />}
       {row.rules.length > 0 && (
         <p class="field-rule">
@@ -56,12 +58,15 @@ function Field({ row }: { row: Property }): VNode {
 export function FieldList({ schema }: { schema: unknown }): VNode | null {
   const { rows, complete } = useMemo(() => propertiesOf(schema), [schema]);
   if (!rows.length) return null;
+  let length = 0;
+  const fields = rows.map((row) => {
+    length += Math.min(row.description.length, maxDescription);
+    return <Field row={row} plain={length > maxMarkdown} />;
+  });
   return (
     <Card flush title="Fields">
       <ul class="field-list" aria-label="Fields">
-        {rows.map((row) => (
-          <Field row={row} />
-        ))}
+        {fields}
       </ul>
       {!complete && (
         <p class="list-note muted">

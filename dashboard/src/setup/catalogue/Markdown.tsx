@@ -102,10 +102,15 @@ function renderToken(token: MarkedToken, depth: number): ComponentChildren {
 }
 
 /** Untrusted Markdown. HTML in it stays text, and it loads nothing. */
-export function Markdown({ text }: { text: string }): VNode {
+export function Markdown(props: {
+  text: string;
+  /** Shows it without parsing it. */
+  plain?: boolean;
+}): VNode {
+  const { text, plain } = props;
   const content = useMemo(
-    () => tokensOf(text)?.map((token) => renderToken(token, 0)),
-    [text],
+    () => (plain ? null : tokensOf(text)?.map((one) => renderToken(one, 0))),
+    [text, plain],
   );
   return <div class="markdown">{content ?? <p class="prose">{text}</p>}</div>;
 }

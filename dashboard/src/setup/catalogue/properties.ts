@@ -1,5 +1,6 @@
 // Turns a JSON Schema into a flat list of the payload's fields.
-import { isSchema, resolverOf, type Schema } from "./references";
+import { isSchema, type Schema } from "./references";
+import { keyword, listOf, type Shape, ShapeReader } from "./shapes";
 
 export interface Property {
   /** A path such as items[].price. */
@@ -20,8 +21,6 @@ export interface Property {
 
 const maxRows = 300;
 const maxDepth = 8;
-const maxParts = 64;
-const maxSteps = 50_000;
 const maxText = 200;
 
 const ruleLabels = {
@@ -38,35 +37,33 @@ const ruleLabels = {
   default: "Default",
 };
 
-/** The subschemas that apply to one value, and its alternatives. */
-interface Shape {
-  parts: Schema[];
-  alternatives: Shape[];
-  nullable: boolean;
-}
-
-const listOf = (value: unknown): unknown[] =>
-  Array.isArray(value) ? value : [];
 const unique = <T>(values: T[]) => [...new Set(values)];
 const shorten = (text: string) =>
   text.length > maxText ? `${text.slice(0, maxText)}…` : text;
 const asJson = (value: unknown) => shorten(JSON.stringify(value));
-
-const keyword = ({ parts }: Shape, name: string): unknown =>
-  parts.find((part) => Object.hasOwn(part, name))?.[name];
 
 function textOf(shape: Shape, name: string): string {
   const value = keyword(shape, name);
   return typeof value === "string" ? value : "";
 }
 
+/** What every part allows; empty if no list limits the value. */
+function listedValues({ parts, alternatives }: Shape): unknown[] {
+  const lists = parts.map((part) =>
+    part.const === undefined ? listOf(part.enum) : [part.const],
+  );
+  const each = alternatives.map(valuesOf);
+  if (each.every((values) => values.length)) lists.push(each.flat());
+  const [first = [], ...others] = lists.filter((list) => list.length);
+  return others.reduce((allowed, list) => {
+    const texts = new Set(list.map((value) => JSON.stringify(value)));
+    return allowed.filter((value) => texts.has(JSON.stringify(value)));
+  }, first);
+}
+
 function valuesOf(shape: Shape): unknown[] {
-  const only = keyword(shape, "const");
-  if (only !== undefined) return [only];
-  const listed = listOf(keyword(shape, "enum"));
-  if (listed.length) return listed;
-  const each = shape.alternatives.map(valuesOf);
-  return each.every((values) => values.length) ? each.flat() : [];
+  const values = listedValues(shape);
+  return values.length && shape.nullable ? [...values, null] : values;
 }
 
 function typeOfValue(value: unknown): string {
@@ -92,69 +89,50 @@ const requiredOf = ({ parts }: Shape) =>
 const itemsOf = ({ parts }: Shape) =>
   parts.map((part) => part.items).filter(isSchema);
 
-function rulesOf(shape: Shape): [string, string][] {
-  return Object.entries(ruleLabels).flatMap<[string, string]>(
-    ([name, label]) => {
-      const value = keyword(shape, name);
-      if (value === undefined || value === null) return [];
-      const text = name === "pattern" && textOf(shape, name);
-      return [[label, text ? shorten(text) : asJson(value)]];
-    },
-  );
+/** The limits of all parts apply, but only one default does. */
+function rulesOf({ parts }: Shape): [string, string][] {
+  return Object.entries(ruleLabels).flatMap(([name, label]) => {
+    const texts = parts
+      .map((part) => part[name])
+      .filter((value) => value !== undefined && value !== null)
+      .map((value) =>
+        name === "pattern" && typeof value === "string"
+          ? shorten(value)
+          : asJson(value),
+      );
+    const shown = name === "default" ? texts.slice(0, 1) : unique(texts);
+    return shown.map((text): [string, string] => [label, text]);
+  });
 }
 
-/** Where a field is. `open` has the schemas of its ancestors, with their names. */
+/** Where a field is. */
 interface Place {
   name: string;
   depth: number;
   variant?: string;
-  open: Map<Schema, string>;
 }
 
 class FieldReader {
   readonly rows: Property[] = [];
-  complete = true;
-  private steps = 0;
+  /** The schemas of the current field's ancestors, with their names. */
+  private readonly open = new Map<Schema, string>();
 
-  constructor(private readonly resolve: (schema: Schema) => unknown) {}
-
-  shapeOf(schemas: unknown[], outer = new Set<Schema>()): Shape {
-    const shape: Shape = { parts: [], alternatives: [], nullable: false };
-    const seen = new Set(outer);
-    const choices: unknown[] = [];
-    const add = (schema: unknown) => {
-      if (!isSchema(schema) || seen.has(schema)) return;
-      if (!this.allows(seen.size < maxParts)) return;
-      seen.add(schema);
-      shape.parts.push(schema);
-      add(this.resolve(schema));
-      listOf(schema.allOf).forEach(add);
-      for (const branches of [schema.oneOf, schema.anyOf].map(listOf)) {
-        const others = branches.filter(
-          (one) => !isSchema(one) || one.type !== "null",
-        );
-        shape.nullable ||= others.length < branches.length;
-        if (others.length === 1) add(others[0]);
-        else choices.push(...others);
-      }
-    };
-    schemas.forEach(add);
-    shape.alternatives = choices
-      .filter(() => this.allows(true))
-      .map((one) => this.shapeOf([one], seen));
-    return shape;
-  }
+  constructor(private readonly shapes: ShapeReader) {}
 
   /** Adds the fields below a value of this shape. */
   visit(shape: Shape, place: Place): void {
-    if (this.repeated(shape, place) !== undefined) return;
-    const open = new Map(place.open);
-    for (const part of shape.parts) open.set(part, place.name);
+    if (this.repeated(shape) !== undefined) return;
+    const opened = shape.parts.filter((part) => !this.open.has(part));
+    for (const part of opened) this.open.set(part, place.name);
+    this.addFields(shape, place);
+    for (const part of opened) this.open.delete(part);
+  }
+
+  private addFields(shape: Shape, place: Place): void {
     const inside = (name: string, depth = place.depth) => ({
       ...place,
       name,
       depth,
-      open,
     });
     const field = (name: string) =>
       inside(place.name ? `${place.name}.${name}` : name, place.depth + 1);
@@ -175,8 +153,11 @@ class FieldReader {
         inside(`${place.name}[${index}]`, place.depth + 1),
         index < Number(keyword(shape, "minItems")),
       );
-    if (itemsOf(shape).length && this.allows(place.name.length < 1000))
-      this.visit(this.shapeOf(itemsOf(shape)), inside(`${place.name}[]`));
+    if (itemsOf(shape).length && this.shapes.allows(place.name.length < 1000))
+      this.visit(
+        this.shapes.shapeOf(itemsOf(shape)),
+        inside(`${place.name}[]`),
+      );
     for (const [index, one] of shape.alternatives.entries())
       this.visit(one, {
         ...inside(place.name),
@@ -184,15 +165,9 @@ class FieldReader {
       });
   }
 
-  /** Counts a step, and notes if a limit leaves something out. */
-  private allows(withinLimit: boolean): boolean {
-    const allowed = withinLimit && ++this.steps < maxSteps;
-    this.complete &&= allowed;
-    return allowed;
-  }
-
   /** The name of the ancestor whose fields this value has again. */
-  private repeated(shape: Shape, { open }: Place): string | undefined {
+  private repeated(shape: Shape): string | undefined {
+    const { open } = this;
     const fields = shape.parts.filter(
       (part) => part.properties ?? part.items ?? part.oneOf ?? part.anyOf,
     );
@@ -204,7 +179,7 @@ class FieldReader {
   /** What tells an alternative from the others. */
   private labelOf(shape: Shape): string | undefined {
     for (const [name, schemas] of membersOf(shape)) {
-      const values = valuesOf(this.shapeOf(schemas));
+      const values = valuesOf(this.shapes.shapeOf(schemas));
       if (values.length === 1)
         return `when ${shorten(name)} is ${asJson(values[0])}`;
     }
@@ -225,7 +200,7 @@ class FieldReader {
     const format = shorten(textOf(shape, "format"));
     const inner =
       items.length && nesting < 2
-        ? this.typesOf(this.shapeOf(items), nesting + 1)
+        ? this.typesOf(this.shapes.shapeOf(items), nesting + 1)
         : [];
     const describe = (type: string) => {
       if (type === "array" && inner.length)
@@ -240,14 +215,18 @@ class FieldReader {
 
   private add(schemas: unknown[], place: Place, required: boolean): void {
     if (schemas.includes(false)) return;
-    if (!this.allows(this.rows.length < maxRows && place.depth <= maxDepth))
+    if (
+      !this.shapes.allows(this.rows.length < maxRows && place.depth <= maxDepth)
+    )
       return;
-    const shape = this.shapeOf(schemas);
-    const items = this.shapeOf(itemsOf(shape));
+    const shape = this.shapes.shapeOf(schemas);
+    const items = this.shapes.shapeOf(itemsOf(shape));
+    // Part of a list of types or values would pass for the whole.
+    if (this.shapes.exhausted) return;
     const rules = rulesOf(shape);
-    const ancestor = this.repeated(shape, place) ?? this.repeated(items, place);
+    const ancestor = this.repeated(shape) ?? this.repeated(items);
     if (ancestor !== undefined)
-      rules.unshift(["Same fields as", ancestor || "the payload"]);
+      rules.unshift(["Same fields as", shorten(ancestor) || "the payload"]);
     this.rows.push({
       name: shorten(place.name),
       depth: place.depth,
@@ -271,7 +250,8 @@ export function propertiesOf(root: unknown): {
   rows: Property[];
   complete: boolean;
 } {
-  const reader = new FieldReader(resolverOf(root));
-  reader.visit(reader.shapeOf([root]), { name: "", depth: 0, open: new Map() });
-  return { rows: reader.rows, complete: reader.complete };
+  const shapes = new ShapeReader(root);
+  const reader = new FieldReader(shapes);
+  reader.visit(shapes.shapeOf([root]), { name: "", depth: 0 });
+  return { rows: reader.rows, complete: shapes.complete };
 }

@@ -62,9 +62,10 @@ export const useCatalogue = (): Resource<EventType[]> =>
 /** The same, and empty until they are loaded. */
 export const useEventTypes = (): EventType[] => useCatalogue().data ?? [];
 
+const fold = (text: string) => text.normalize("NFKC").toLowerCase();
+
 /** Those that have each word of `text` in their name, group or description. */
 export function matchingTypes(types: EventType[], text: string): EventType[] {
-  const fold = (part: string) => part.normalize("NFKC").toLowerCase();
   const wanted = fold(text).split(/\s+/).filter(Boolean);
   if (!wanted.length) return types;
   return types.filter(({ name, group = "", description = "" }) => {
@@ -73,14 +74,23 @@ export function matchingTypes(types: EventType[], text: string): EventType[] {
   });
 }
 
-/** By title. Types without a group come last, under the title "". */
+/** Titles that differ only in case name one group. */
+export const isSameGroup = (one: string, other: string): boolean =>
+  fold(one) === fold(other);
+
+/**
+ * By title, which is spelled as in the group's first type. Types without a group
+ * come last, under the title "".
+ */
 export function groupsOf(types: EventType[]): [string, EventType[]][] {
-  const groups = new Map<string, EventType[]>();
+  const groups = new Map<string, [string, EventType[]]>();
   for (const type of types) {
     const title = type.group ?? "";
-    if (!groups.get(title)?.push(type)) groups.set(title, [type]);
+    const group = groups.get(fold(title));
+    if (group) group[1].push(type);
+    else groups.set(fold(title), [title, [type]]);
   }
-  return [...groups].sort(
+  return [...groups.values()].sort(
     ([a], [b]) => Number(!a) - Number(!b) || a.localeCompare(b),
   );
 }
