@@ -106,6 +106,11 @@ await dashboardSuite(
       await expectCustomerWords(page);
       await expectAccessible(page, "portal-welcome");
       await page.getByRole("link", { name: "Add endpoint" }).click();
+      for (const URL of ["example/hook", "https//a.test", "me@a.test"]) {
+        await fill(page, { URL });
+        await press(page, "Add endpoint");
+        await expectError(page, "URL", "Enter the full URL, such as https://");
+      }
       // The node allows only IPv4 loopback.
       await fill(page, {
         URL: receiver.url("/").replace("127.0.0.1", "[::1]"),
@@ -263,6 +268,47 @@ await dashboardSuite(
 
       await open(page, troubled, { page: "/problems", read_only: true });
       await sees(row(page, "busy"), "This link is read-only");
+    });
+
+    await test("a card counts each event once", async ({ page }) => {
+      const mixed = await tenantOf("mixed");
+      const fields = { ...mixed, retry: "1h attempts=2" };
+      const { id } = await given.withDeadLetters("mixed", 3, fields);
+      receiver.respond("/mixed", 500);
+      await given.publishMany("mixed", 2, mixed.tenant);
+      for (const route of ["/problems", `/endpoints/${id}`]) {
+        await open(page, mixed, { page: route });
+        const card = page.locator(".trouble");
+        await sees(card, /5 missed events since.*still retry 2 of them\./);
+        assert.doesNotMatch(await card.innerText(), /keep \d+ event/);
+      }
+    });
+
+    await test("a date in another year has its year", async ({ page }) => {
+      await page.route("**/v1/missed?*", async (route) => {
+        const response = await route.fetch();
+        const json = await response.json();
+        for (const { condition } of json.data)
+          condition.missed_kept_until = "2099-03-04T05:06:00.000Z";
+        await route.fulfill({ response, json });
+      });
+      await open(page, troubled, { page: "/problems" });
+      await sees(row(page, "rejects"), "until 4 Mar 2099");
+      await page.unrouteAll({ behavior: "ignoreErrors" });
+    });
+
+    await test("sending to a deleted endpoint ends", async ({ page }) => {
+      const leaving = await tenantOf("leaving");
+      const { id } = await given.withDeadLetters("leaving", 1, leaving);
+      await node.call("POST", `/v1/endpoints/${id}/pause`);
+      await open(page, leaving, { page: "/problems" });
+      await press(page, "Send missed events");
+      await press(page, "Send 1 event");
+      const notice = page.getByText(/Sending your events|have not arrived yet/);
+      await notice.waitFor();
+      await node.call("DELETE", `/v1/endpoints/${id}`);
+      await notice.waitFor({ state: "detached" });
+      assert.equal(await page.getByRole("alert").count(), 0);
     });
 
     await test("waiting retries are not dismissed", async (t) => {

@@ -1,23 +1,16 @@
 // Seeded property and fuzz tests of the dashboard's pure functions.
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { importSources } from "./source_modules.js";
 
-const source = new URL("../../dashboard/src/", import.meta.url);
-const { outputFiles } = createRequire(source)("esbuild").buildSync({
-  stdin: {
-    contents: `export * from "./lib/brand"; export * from "./lib/format";
-               export * from "./lib/json"; export * from "./lib/origins";
-               export * from "./lib/subscriptions";`,
-    resolveDir: fileURLToPath(source),
-  },
-  bundle: true,
-  write: false,
-  format: "esm",
-});
-const code = Buffer.from(outputFiles[0].contents).toString("base64");
-const lib = await import(`data:text/javascript;base64,${code}`);
+const lib = await importSources(
+  "lib/brand",
+  "lib/format",
+  "lib/json",
+  "lib/origins",
+  "lib/subscriptions",
+  "setup/endpoints/model",
+);
 
 let state = Number(process.env.POSTRIDER_SEED ?? 1) % 2147483646 || 1;
 const below = (limit) => (state = (state * 48271) % 2147483647) % limit;
@@ -172,4 +165,19 @@ test("messages are addressed only to listed origins", () => {
     assert.deepEqual(lib.messageTargets(listed, parent), ["https://a.test"]);
   for (const policy of ["", "frame-ancestors 'none'", "frame-ancestors *"])
     assert.deepEqual(lib.frameAncestors(policy), []);
+});
+
+test("only a URL that starts with a host gets a scheme", () => {
+  for (const typed of [
+    "example.com",
+    "münchen.example:8443/a",
+    "127.0.0.1/a",
+    "[::1]:8443",
+    "example.com/?next=https://a.test",
+  ])
+    assert.equal(lib.completeUrl(typed, "http"), `https://${typed}`);
+  for (const typed of ["example/a.php", "/a", "https:/a.test", "me@a.test"])
+    assert.equal(lib.completeUrl(typed, "http"), null, typed);
+  assert.equal(lib.completeUrl("http://orders/a", "http"), "http://orders/a");
+  assert.equal(lib.completeUrl("rabbit/shop", "amqp"), "amqp://rabbit/shop");
 });

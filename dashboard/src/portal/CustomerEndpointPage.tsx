@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
+import { useResource } from "../api/resource";
 import { can, useSession } from "../api/session";
-import type { Condition, Endpoint } from "../api/types";
+import type { Condition, Endpoint, List } from "../api/types";
 import { VolumeAndSuccess } from "../charts/VolumeAndSuccess";
 import { DialogButton } from "../components/Buttons";
 import { Code, Copyable } from "../components/Code";
@@ -16,12 +17,13 @@ import {
 } from "../pages/endpoints/EndpointLayout";
 import { TypeTags } from "../pages/endpoints/EndpointsPage";
 import { isLocked } from "../pages/endpoints/Restart";
+import { missedRefreshMs, type MissedRow } from "../pages/missed/model";
 import { ReplayDialog } from "../pages/recovery/ReplayDialog";
 import { mayChange } from "../setup/endpoints/model";
 import { UnknownTypes } from "../setup/endpoints/UnknownTypes";
 import { EndpointSecret } from "../setup/EndpointSecret";
-import { hasTrouble, isOurFault, toneOf } from "./condition";
-import { SendingNotice } from "./SendMissed";
+import { hasTrouble, isOurFault, missedRowsPath, toneOf } from "./condition";
+import { SendingNotice } from "./SendingNotice";
 import { UnknownStatus } from "./Status";
 import { TroubleActions, TroubleText } from "./Trouble";
 
@@ -46,7 +48,11 @@ function EndpointStatus(props: {
   current: boolean;
 }): VNode | null {
   const { endpoint, current } = props;
-  const { condition } = endpoint;
+  const { id, condition } = endpoint;
+  const missed = useResource<List<MissedRow>>(
+    condition?.missed_since ? missedRowsPath : null,
+    missedRefreshMs,
+  );
   if (!condition) return null;
   if (!hasTrouble(condition))
     return current ? (
@@ -64,7 +70,11 @@ function EndpointStatus(props: {
         />
       }
     >
-      <TroubleText condition={condition} endpoint={endpoint} />
+      <TroubleText
+        condition={condition}
+        retrying={missed.data?.data.find((row) => row.id === id)?.retrying}
+        endpoint={endpoint}
+      />
     </Notice>
   );
 }

@@ -1,15 +1,13 @@
 import { Send } from "lucide";
 import type { VNode } from "preact";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { refreshAll, useAction, useLoader, useResource } from "../api/resource";
+import { useAction, useResource } from "../api/resource";
 import { can, type Session, useSession } from "../api/session";
 import type { Endpoint, List } from "../api/types";
 import { ActionButton, DialogButton } from "../components/Buttons";
 import { Dialog } from "../components/Dialog";
-import { ErrorNotice, Load, Notice } from "../components/States";
-import { formatCount, plural } from "../lib/format";
+import { ErrorNotice, Load } from "../components/States";
+import { plural } from "../lib/format";
 import { withQuery } from "../lib/router";
-import { useSignal } from "../lib/signal";
 import { endpointTitle } from "../pages/endpoints/EndpointName";
 import { isLocked } from "../pages/endpoints/Restart";
 import {
@@ -21,15 +19,8 @@ import {
   sumOf,
 } from "../pages/missed/model";
 import { mayChange } from "../setup/endpoints/model";
-import { isOurFault, otherWaiting } from "./condition";
-import {
-  isStopped,
-  loadOutcome,
-  type Outcome,
-  type Sending,
-  sending,
-  sendMissed,
-} from "./sending";
+import { isOurFault, missedRowsPath, otherWaiting } from "./condition";
+import { isStopped, sendMissed } from "./sending";
 
 const mayRestart = (session: Session, endpoint: Endpoint) =>
   mayChange(session, endpoint) && !isLocked(session, endpoint.health);
@@ -108,9 +99,7 @@ function SendDialog(props: { endpoint?: string; close: () => void }): VNode {
     withQuery("/v1/endpoints", { ...query, limit: 250 }),
   );
   const endpoints = list.data?.data.filter((one) => maySend(session, one));
-  const missed = useResource<List<MissedRow>>(
-    "/v1/missed?kind=endpoint&limit=250",
-  );
+  const missed = useResource<List<MissedRow>>(missedRowsPath);
   const rows = missed.data?.data;
   const total = sumOf(
     endpoints?.map((one) => outgoing(session, one, rows)) ?? [],
@@ -191,97 +180,4 @@ export function SendNow(props: { endpoint: Endpoint; kind: string }): VNode {
       action={() => send(session, [props.endpoint])}
     />
   );
-}
-
-function Result({
-  outcome,
-  total,
-}: {
-  outcome: Outcome;
-  total: number;
-}): VNode {
-  const close = <button onClick={() => (sending.value = null)}>Close</button>;
-  const shared = { role: "status", actions: close } as const;
-  switch (outcome.stage) {
-    case "sending":
-      return (
-        <Notice role="status" tone="info" title="Sending your events">
-          <div class="progress">
-            <progress
-              aria-label="Progress"
-              max={total || 1}
-              {...(total > 0 && { value: outcome.sent })}
-            />
-            {total > 0 &&
-              `${formatCount(outcome.sent)} of ${formatCount(total)}`}
-          </div>
-          We keep sending if you leave this page.
-        </Notice>
-      );
-    case "waiting":
-      return (
-        <Notice {...shared} tone="warn" title="The events have not arrived yet">
-          The endpoint is paused or failing, or it asked us to wait. We keep the
-          events, and send them as soon as we can.
-        </Notice>
-      );
-    case "failed":
-      return (
-        <Notice {...shared} tone="bad" title="Not every event has arrived">
-          We tried again, but {plural(outcome.missed, "event is", "events are")}{" "}
-          still missed. The endpoint's deliveries show what your server
-          responded.
-        </Notice>
-      );
-    case "delivered":
-      return (
-        <Notice {...shared} tone="good" title="Your events were delivered">
-          Your server accepted the events that we sent again.
-        </Notice>
-      );
-  }
-}
-
-function Progress({ of }: { of: Sending }): VNode {
-  const element = useRef<HTMLDivElement>(null);
-  const previous = useRef<Outcome["stage"]>("sending");
-  const { data, error, reload } = useLoader(
-    "outcome",
-    (signal) => loadOutcome(of, signal),
-    previous.current === "sending" ? 1000 : 3000,
-  );
-  const outcome = data ?? { stage: "sending", sent: 0 };
-  useLayoutEffect(() => {
-    // After a failure, the count also falls if the events are dismissed.
-    if (previous.current === "failed") sending.value = null;
-    if (outcome.stage !== "sending") refreshAll();
-    previous.current = outcome.stage;
-  }, [outcome.stage]);
-  useEffect(() => {
-    element.current?.scrollIntoView({ block: "nearest" });
-    return () => {
-      if (previous.current === "delivered" && sending.value === of)
-        sending.value = null;
-    };
-  }, []);
-  return (
-    <div ref={element} class="stack">
-      <ErrorNotice error={error} retry={reload} />
-      <Result
-        outcome={outcome}
-        total={[...of.counts.values()].reduce((sum, count) => sum + count, 0)}
-      />
-    </div>
-  );
-}
-
-/** The progress and result of the latest sending, if it includes `endpoint`. */
-export function SendingNotice({
-  endpoint,
-}: {
-  endpoint?: string;
-}): VNode | null {
-  const current = useSignal(sending);
-  if (!current || (endpoint && !current.counts.has(endpoint))) return null;
-  return <Progress key={current.startedAt} of={current} />;
 }

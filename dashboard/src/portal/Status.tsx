@@ -29,7 +29,8 @@ import {
   useIsCurrent,
 } from "../pages/problems/model";
 import { isOurFault, otherWaiting, toneOf } from "./condition";
-import { SendingNotice, SendMissed } from "./SendMissed";
+import { SendingNotice } from "./SendingNotice";
+import { SendMissed } from "./SendMissed";
 import { TroubleActions, TroubleText } from "./Trouble";
 
 export const maxListed = 100;
@@ -169,7 +170,11 @@ function Item({ row, only }: { row: MissedRow; only: boolean }): VNode {
           </a>
           <EndpointBadges condition={condition} />
         </div>
-        <TroubleText condition={condition} endpoint={data} />
+        <TroubleText
+          condition={condition}
+          retrying={row.retrying}
+          endpoint={data}
+        />
       </div>
       <div class="row">
         {data && (

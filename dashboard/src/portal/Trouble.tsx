@@ -1,27 +1,27 @@
 // What is wrong with an endpoint, since when, what we keep, and what to do.
 import type { VNode } from "preact";
+import { now } from "../api/client";
 import { can, useSession } from "../api/session";
 import type { Condition, Endpoint } from "../api/types";
 import { utc } from "../components/Time";
+import { formatCount } from "../lib/format";
 import { href, path } from "../lib/router";
 import { useSignal } from "../lib/signal";
 import { isLocked, Restart } from "../pages/endpoints/Restart";
 import { DismissEndpoint } from "../pages/missed/Dismiss";
-import {
-  amountOf,
-  eventsOf,
-  missedEvents,
-  retryingOf,
-} from "../pages/missed/model";
+import { amountOf, eventsOf, missedEvents, sumOf } from "../pages/missed/model";
 import { EndpointRemedy } from "../pages/problems/Remedy";
-import { isOurFault, otherWaiting } from "./condition";
+import { type Counts, isOurFault, otherWaiting } from "./condition";
 import { isStopped } from "./sending";
 import { maySend, SendMissed, SendNow } from "./SendMissed";
 
 function Moment({ at }: { at: string }): VNode {
-  const text = new Date(at).toLocaleString("en-GB", {
+  const date = new Date(at);
+  const thisYear = date.getFullYear() === new Date(now()).getFullYear();
+  const text = date.toLocaleString("en-GB", {
     day: "numeric",
     month: "short",
+    ...(!thisYear && { year: "numeric" }),
     hour: "2-digit",
     minute: "2-digit",
     ...(useSignal(utc) && { timeZone: "UTC", timeZoneName: "short" }),
@@ -29,17 +29,16 @@ function Moment({ at }: { at: string }): VNode {
   return <time dateTime={at}>{text}</time>;
 }
 
-/** The pending events. Missed ones that are still retried are among them. */
-function Waiting({ condition }: { condition: Condition }): VNode | null {
-  const { retry_until: until, state } = condition;
-  const others = otherWaiting({ condition });
-  const events = others.events + retryingOf({ condition });
-  if (!events) return null;
-  const more =
-    others.more || (!condition.missed_since && !!condition.missed_more);
+/** The pending events that `Missed` does not count. */
+function Waiting(props: Counts): VNode | null {
+  const { condition } = props;
+  const { retry_until: until, state, missed_since: hasFailed } = condition;
+  const others = otherWaiting(props);
+  const amount = hasFailed ? others : sumOf([others, amountOf(condition)]);
+  if (!amount.events) return null;
   return (
     <>
-      We keep <b>{eventsOf({ events, more })}</b>
+      We {hasFailed && "also "}keep <b>{eventsOf(amount)}</b>
       {state === "paused" ? (
         " until the endpoint is resumed"
       ) : until ? (
@@ -47,7 +46,7 @@ function Waiting({ condition }: { condition: Condition }): VNode | null {
           {" "}
           and retry until <Moment at={until} />
         </>
-      ) : retryingOf({ condition }) ? (
+      ) : amount.events > others.events ? (
         " and retry automatically"
       ) : (
         " to send later"
@@ -57,7 +56,8 @@ function Waiting({ condition }: { condition: Condition }): VNode | null {
   );
 }
 
-function Missed({ condition }: { condition: Condition }): VNode | null {
+/** All missed events, unless every one of them is still retried. */
+function Missed({ condition, retrying }: Counts): VNode | null {
   const { missed, missed_since: since, missed_kept_until: until } = condition;
   if (!since) return null;
   return (
@@ -71,16 +71,17 @@ function Missed({ condition }: { condition: Condition }): VNode | null {
       ) : (
         "for you"
       )}
-      .
+      {!!retrying && `, and still retry ${formatCount(retrying)} of them`}.{" "}
     </>
   );
 }
 
-export function TroubleText(props: {
-  condition: Condition;
-  endpoint?: Endpoint | null;
-}): VNode {
-  const { condition } = props;
+export function TroubleText(
+  props: Counts & {
+    endpoint?: Endpoint | null;
+  },
+): VNode {
+  const { condition, retrying } = props;
   const { state, message, remedy, since, blocked_by: blocker } = condition;
   const health = props.endpoint?.health;
   const reason =
@@ -101,8 +102,8 @@ export function TroubleText(props: {
     return (
       <div class="trouble">
         <p>
-          <Missed condition={condition} />
-          <Waiting condition={condition} />
+          <Missed condition={condition} retrying={retrying} />
+          <Waiting condition={condition} retrying={retrying} />
         </p>
         {readOnly}
       </div>
@@ -118,10 +119,10 @@ export function TroubleText(props: {
         )}
         {reason && <li>Reason: {reason}</li>}
         <li>
-          <Waiting condition={condition} />
+          <Missed condition={condition} retrying={retrying} />
         </li>
         <li>
-          <Missed condition={condition} />
+          <Waiting condition={condition} retrying={retrying} />
         </li>
         {health?.not_before && (
           <li>

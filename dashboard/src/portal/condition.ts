@@ -1,7 +1,13 @@
 // How the portal reads an endpoint's condition.
 import type { Condition } from "../api/types";
 import type { Tone } from "../components/States";
-import { type Amount, retryingOf } from "../pages/missed/model";
+import { type Amount, type MissedRow, retryingOf } from "../pages/missed/model";
+
+/** A condition does not say how many of its missed events are retried. */
+export type Counts = Pick<MissedRow, "condition" | "retrying">;
+
+/** The rows that have `retrying`, for the endpoints that missed the most. */
+export const missedRowsPath = "/v1/missed?kind=endpoint&limit=250";
 
 /** The server stops counting pending deliveries here. */
 const mostCounted = 10_000;
@@ -19,10 +25,7 @@ export function toneOf(condition: Condition): Tone {
 }
 
 /** The pending events, without those that are already counted as missed. */
-export function otherWaiting(row: {
-  condition: Condition;
-  retrying?: number;
-}): Amount {
+export function otherWaiting(row: Counts): Amount {
   const { waiting = 0, more = false } = row.condition;
   return {
     events: Math.max(waiting - retryingOf(row), 0),

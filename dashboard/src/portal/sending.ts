@@ -4,6 +4,7 @@ import type { Delivery, Endpoint, List, Operation } from "../api/types";
 import { path, withQuery } from "../lib/router";
 import { Signal } from "../lib/signal";
 import type { MissedRow } from "../pages/missed/model";
+import { missedRowsPath } from "./condition";
 
 export interface Sending {
   /** How many events go to each endpoint, by id. */
@@ -86,8 +87,9 @@ export async function loadOutcome(
   signal: AbortSignal,
 ): Promise<Outcome> {
   if (delivered.size === counts.size) return { stage: "delivered" };
-  const list = "/v1/missed?kind=endpoint&limit=250";
-  const { data } = await api<List<MissedRow>>("GET", list, { signal });
+  const { data } = await api<List<MissedRow>>("GET", missedRowsPath, {
+    signal,
+  });
   let [sent, missed, waiting] = [0, 0, false];
   for (const [id, count] of counts) {
     const stored = data.find((row) => row.id === id);

@@ -78,6 +78,7 @@ function credentials(form: Form, member: string, value: unknown): Body | null {
 function checkedUrl(typed: string, kind: TargetKind): string {
   const url = completeUrl(typed, kind);
   const { label, example } = targets[kind];
+  if (!url) throw invalid("url", `Enter the full URL, such as ${example}.`);
   if (kindOfUrl(url) !== kind)
     throw invalid("url", `For ${label}, enter a URL such as ${example}.`);
   return url;

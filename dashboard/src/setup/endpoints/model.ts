@@ -43,9 +43,19 @@ export const kindOfUrl = (url: string): TargetKind =>
   (/^\s*(amqp|kafka|sqs)(s|\+http)?:\/\//i.exec(url)?.[1]?.toLowerCase() ??
     "http") as TargetKind;
 
-/** Adds a missing scheme, and takes an SQS URL as AWS shows it. */
-export function completeUrl(url: string, kind: TargetKind): string {
-  if (!url.includes("://")) return `${targets[kind].scheme}://${url}`;
+/** A host name with a dot, or an IP address, and perhaps a port. */
+const startsWithHost =
+  /^([^\s/?#@:.]+(\.[^\s/?#@:.]+)+\.?|\[[\da-f:.]+\])(:\d+)?([/?#]|$)/i;
+
+/**
+ * Adds a missing scheme, and takes an SQS URL as AWS shows it. Null for text
+ * such as `example/hook`, which is more likely a mistake than an HTTPS URL.
+ */
+export function completeUrl(url: string, kind: TargetKind): string | null {
+  if (!/^[a-z][a-z\d+.-]*:\/\//i.test(url))
+    return kind !== "http" || startsWithHost.test(url)
+      ? `${targets[kind].scheme}://${url}`
+      : null;
   if (kind !== "sqs") return url;
   return url.replace(/^https:/i, "sqs:").replace(/^http:/i, "sqs+http:");
 }
