@@ -204,6 +204,9 @@ await dashboardSuite(async (suite) => {
     await expectAccessible(page, "overview-platform-fault");
     await fault.getByRole("link", { name: "Show nodes" }).click();
     await loaded(page, "Nodes");
+    await fault.getByText(/forward proxy cannot be used.*\(node /).waitFor();
+    assert.equal(await page.getByText("Show nodes").count(), 0);
+    await expectAccessible(page, "nodes-platform-fault");
   });
 
   await test("a sample that fails on our side says so", async (t) => {
@@ -215,9 +218,9 @@ await dashboardSuite(async (suite) => {
       await press(dialog(page), "Send");
       return dialog(page).getByRole("status").innerText();
     };
-    const { detail } = await node.call("POST", `/v1/endpoints/${id}/test`, {});
+    const tested = await node.call("POST", `/v1/endpoints/${id}/test`, {});
     const hasDetail = (text) =>
-      text.toLowerCase().includes(detail.toLowerCase());
+      text.toLowerCase().includes(tested.detail.toLowerCase());
     await open(`/endpoints/${id}`);
     const operator = await result("Send test");
     assert.match(operator, /Proxy failure.*on our side/s);
@@ -231,5 +234,13 @@ await dashboardSuite(async (suite) => {
     assert.match(customer, /A problem on our side.*do not need to change/s);
     assert.doesNotMatch(customer, /proxy|127\.0|URL and settings/i);
     assert.ok(!hasDetail(customer), customer);
+
+    // No request can cause this error, so the response is replaced.
+    const json = { ...tested, error: "internal" };
+    await page.route("**/test", (route) => route.fulfill({ json }));
+    await press(page, "Close dialog");
+    const internal = await result("Send sample");
+    assert.match(internal, /A problem on our side/);
+    assert.ok(!hasDetail(internal), internal);
   });
 }, settings);

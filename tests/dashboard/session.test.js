@@ -141,6 +141,17 @@ await dashboardSuite(async (suite) => {
     }
   });
 
+  await test("a page that crashes says so", async (t) => {
+    const { page, open, problems } = t;
+    await page.route("**/v1/nodes", (route) => route.fulfill({ json: {} }));
+    await open("/nodes");
+    await loaded(page, "This page failed");
+    await until("the reported error", () => problems.length);
+    await page.close();
+    for (const problem of problems.splice(0))
+      assert.match(problem, /Cannot read properties of undefined/);
+  });
+
   await test("a failing server is never called fine", async ({
     page,
     open,

@@ -5,6 +5,7 @@ export const ownErrors: readonly string[] = [
   "proxy_failure",
   "resolver_failure",
   "local_resources",
+  "internal",
 ];
 
 export const isOwnError = (error?: string): boolean =>

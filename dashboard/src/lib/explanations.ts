@@ -2,7 +2,7 @@
 import { humanize } from "./format";
 import { words } from "./words";
 
-export const errorLabels: Record<string, string> = {
+const errorLabels: Record<string, string> = {
   http_5xx: "Server error (5xx)",
   http_4xx: "Rejected (4xx)",
   http_429: "Rate limited (429)",

@@ -18,7 +18,8 @@ import { Topbar } from "./Topbar";
 
 function CurrentPage({ path }: { path: string }): VNode {
   const session = useSession();
-  const [crash] = useErrorBoundary(reportError) as unknown[];
+  // Preact calls it as a method, which reportError refuses.
+  const [crash] = useErrorBoundary((error) => reportError(error)) as unknown[];
   const section = `/${path.split("/")[1] ?? ""}`;
   const allowed = session.portal
     ? section in portalSections

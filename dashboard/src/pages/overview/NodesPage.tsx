@@ -5,11 +5,13 @@ import { StateBadge } from "../../components/Badge";
 import { ActionButton, ConfirmButton } from "../../components/Buttons";
 import { Card, Page } from "../../components/Layout";
 import { useResource } from "../../api/resource";
-import { Load } from "../../components/States";
+import { ErrorNotice, Load } from "../../components/States";
 import { Table, TwoLines } from "../../components/Table";
 import { Time } from "../../components/Time";
 import { formatCompact } from "../../lib/format";
 import { path } from "../../lib/router";
+import { useWorstProblems } from "../problems/model";
+import { ProblemList } from "../problems/ProblemList";
 
 function DrainButton({ node }: { node: Node }): VNode | null {
   if (node.state === "draining" || node.state === "drained")
@@ -36,6 +38,24 @@ function DrainButton({ node }: { node: Node }): VNode | null {
   );
 }
 
+/** The problems that link to this page. Faults of the platform come first. */
+function NodeProblems(): VNode {
+  const { data, error, reload } = useWorstProblems();
+  const rows = (data?.data ?? []).filter(
+    ({ condition }) => condition.action === "check_nodes",
+  );
+  return (
+    <>
+      <ErrorNotice error={error} retry={reload} />
+      {rows.length > 0 && (
+        <Card flush title="Problems">
+          <ProblemList rows={rows} />
+        </Card>
+      )}
+    </>
+  );
+}
+
 export function NodesPage(): VNode {
   const nodes = useResource<{ data: Node[] }>("/v1/nodes", 5000);
   return (
@@ -43,6 +63,7 @@ export function NodesPage(): VNode {
       title="Nodes"
       subtitle="Nodes that deliver divide the partitions among themselves."
     >
+      <NodeProblems />
       <Card flush>
         <Load of={nodes}>
           {({ data }) => (

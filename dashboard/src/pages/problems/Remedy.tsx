@@ -10,7 +10,7 @@ import {
   ConfirmButton,
   DialogButton,
 } from "../../components/Buttons";
-import { path } from "../../lib/router";
+import { currentPath, path } from "../../lib/router";
 import { mayChange } from "../../setup/endpoints/model";
 import { LinkButton, useManagesPlatform } from "../../setup/parts";
 import { DeliveryActions } from "../deliveries/DeliveryActions";
@@ -49,7 +49,7 @@ export function PlatformLink(props: {
   const { action, tenant, kind } = props;
   const admin = useCan("admin");
   const managesTenants = useManagesPlatform();
-  if (action === "check_nodes" && admin)
+  if (action === "check_nodes" && admin && currentPath() !== "/nodes")
     return <LinkButton to="/nodes" label="Show nodes" kind={kind} />;
   if (action === "raise_tenant_limit" && managesTenants && tenant) {
     const to = path`/tenants/${tenant}`;

@@ -49,8 +49,6 @@ const subjectOf = ({ kind, filter }: Operation) =>
       ? "One event"
       : replayStatuses[filter.status];
 
-const titleOf = (kind: string) => describeCode(kind);
-
 type WithPeriod = Operation & { filter: { since?: string; until?: string } };
 
 export function Progress({ operation }: { operation: Operation }): VNode {
@@ -108,7 +106,10 @@ export function OperationsPage(): VNode {
               title: "Operation",
               kind: "main",
               cell: (row) => (
-                <TwoLines first={titleOf(row.kind)} second={subjectOf(row)} />
+                <TwoLines
+                  first={describeCode(row.kind)}
+                  second={subjectOf(row)}
+                />
               ),
             },
             !tenant && {
@@ -151,7 +152,7 @@ export function OperationPage({ id }: { id: string }): VNode {
   const shown = resource.data;
   return (
     <Page
-      title={titleOf(shown?.kind ?? "operation")}
+      title={describeCode(shown?.kind ?? "operation")}
       badge={shown && <StateBadge state={shown.state} />}
       subtitle={<Copyable text={id} label="operation id" />}
       back={{ href: href("/operations"), label: words.operations }}
