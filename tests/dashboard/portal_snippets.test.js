@@ -1,34 +1,24 @@
 // The portal's verification code, run on real deliveries of each scheme.
 //
 // SNIPPET_LANGUAGES=PHP,Go,Ruby,Java,C# tests other languages. Their libraries
-// must be on the usual paths, such as CLASSPATH and RUBYLIB.
+// must be on the usual paths, such as CLASSPATH and RUBYLIB. Go and C# download
+// theirs.
 import assert from "node:assert/strict";
-import { execFile, spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { createHmac } from "node:crypto";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { startNode, until } from "../clients/node.js";
 import { startReceiver } from "./receiver.js";
 import { runners } from "./snippet_runners.js";
+import { importSources } from "./source_modules.js";
 
-const source = new URL("../../dashboard/src/portal/verify/", import.meta.url);
-const { outputFiles } = createRequire(source)("esbuild").buildSync({
-  stdin: {
-    contents: `export * from "./scheme"; export * from "./snippets";`,
-    resolveDir: fileURLToPath(source),
-  },
-  bundle: true,
-  write: false,
-  format: "esm",
-});
-const bundle = Buffer.from(outputFiles[0].contents).toString("base64");
-const { languages, schemeOf, snippetOf, variableOf } = await import(
-  `data:text/javascript;base64,${bundle}`
+const { languages, schemeOf, snippetOf, variableOf } = await importSources(
+  "portal/verify/scheme",
+  "portal/verify/snippets",
 );
 
 /** A signature, and a secret unless it is generated. */
@@ -124,26 +114,17 @@ async function verdicts(language, { scheme, key }, requests) {
   }
 }
 
-/** Debian has no package of the library. */
-const lacksLibrary = (language, { scheme }) =>
-  language === "Python" &&
-  scheme.standard &&
-  spawnSync("/usr/bin/python3", ["-c", "import standardwebhooks"]).status !== 0;
-
 try {
   const chosen = process.env.SNIPPET_LANGUAGES ?? "Node.js,Python";
   for (const [index, one] of schemes.entries()) {
     const delivery = await deliver(one, index);
     const forged = forgeries(delivery);
-    for (const language of chosen.split(",")) {
-      const skip = lacksLibrary(language, delivery) && "needs standardwebhooks";
-      await test(`${language} verifies ${one[0]}`, { skip }, async () =>
+    for (const language of chosen.split(","))
+      await test(`${language} verifies ${one[0]}`, async () =>
         assert.deepEqual(
           await verdicts(language, delivery, [delivery.request, ...forged]),
           ["true", ...forged.map(() => "false")],
-        ),
-      );
-    }
+        ));
   }
 } finally {
   await node.stop();

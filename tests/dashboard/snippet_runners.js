@@ -6,6 +6,16 @@ const packages = fileURLToPath(
   new URL("../clients/node_modules", import.meta.url),
 );
 
+// Debian has no package of the library, so tests/run installs it here.
+const pythonWithLibrary = fileURLToPath(
+  new URL("../../build/tools/interop/snippets/bin/python", import.meta.url),
+);
+
+const csharpPackages = (code) =>
+  code.includes("BouncyCastle")
+    ? "#:package BouncyCastle.Cryptography@*\n"
+    : "";
+
 /** `files` are written to an empty folder, where `command` is run by a shell. */
 export const runners = {
   "Node.js": (code) => ({
@@ -24,7 +34,9 @@ for (const file of process.argv.slice(2)) {
   }),
 
   Python: (code) => ({
-    command: "/usr/bin/python3 main.py",
+    command: code.includes("standardwebhooks")
+      ? `'${pythonWithLibrary}' main.py`
+      : "/usr/bin/python3 main.py",
     files: {
       "main.py": String.raw`${code}
 import sys
@@ -97,7 +109,7 @@ func main() {
   "C#": (code) => ({
     command: "dotnet run -p:PublishAot=false -p:UseAppHost=false main.cs --",
     files: {
-      "main.cs": code.replace(
+      "main.cs": (csharpPackages(code) + code).replace(
         "static class",
         (rest) => String.raw`foreach (var file in args) {
   var parts = File.ReadAllText(file).Split("\n\n", 2);

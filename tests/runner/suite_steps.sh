@@ -82,6 +82,9 @@ install_packages() {
     stage Node.js require_nodejs
     stage npm install_npm_packages "${folders[@]}"
   fi
+  if has browser "$@"; then
+    stage "Python packages" install_interop_python snippets snippets.txt
+  fi
   if has systems "$@" && [ "${SKIP_PACKAGES-}" != 1 ]; then
     stage "SQS emulator" install_conda_tool moto moto=5.1
     stage "Helm and Compose" install_conda_tool containers kubernetes-helm=4 docker-compose=5
