@@ -88,7 +88,7 @@ void describe_notice(mail_body& body, const notice& one) {
   body.paragraph(text.happened);
   body.paragraph(text.kept);
   body.advice(text.advice);
-  body.detail("Endpoint " + one.endpoint + " at " + one.origin);
+  body.detail(endpoint_details(one));
 }
 
 } // namespace

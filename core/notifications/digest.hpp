@@ -35,6 +35,7 @@ struct notice {
   std::string endpoint;    ///< public id
   std::string description; ///< a user's text; may be empty
   std::string origin;      ///< the URL without its path, which may hold a token
+  std::string types;       ///< the first patterns that it subscribes to
   /// The customer's sentences when it was announced; empty once recovered.
   std::string cause;
   std::string remedy;

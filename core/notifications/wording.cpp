@@ -50,7 +50,7 @@ std::string events_in_words(std::int64_t count, bool more) {
 
 std::string notice_headline(const notice& one) {
   const auto name = one.description.empty()
-                        ? one.origin
+                        ? one.endpoint + " at " + one.origin
                         : '"' + mail_label(one.description) + '"';
   return mail_sentences(
       {"Webhook endpoint", name,
@@ -117,7 +117,7 @@ notice_text recovery_text(const notice& one) {
     out.advice = R"(To skip the wait, choose "Send missed events" on the )"
                  "endpoint's page.";
   } else if (missed.more) {
-    out.kept = "It may have missed older events.";
+    out.kept = "It may have missed events that we have not counted.";
   } else {
     out.kept = "There are no missed events left to send.";
     out.advice.clear();
@@ -162,6 +162,14 @@ notice_text word_notice(const notice& one) {
   default:
     return trouble_text(one);
   }
+}
+
+std::string endpoint_details(const notice& one) {
+  const auto place = "Endpoint " + one.endpoint + " at " + one.origin;
+  if (one.types.empty())
+    return place;
+  return place + ", for "
+         + (one.types == "*" ? "all event types" : mail_label(one.types));
 }
 
 std::string digest_subject(const digest& news) {

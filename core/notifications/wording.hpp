@@ -16,6 +16,9 @@ struct notice_text {
 };
 notice_text word_notice(const notice& one);
 
+/// What tells the endpoint from others on its host, without its path.
+std::string endpoint_details(const notice& one);
+
 std::string digest_subject(const digest& news);
 
 /// A user's text as one line of at most 80 characters.

@@ -60,7 +60,7 @@ update postrider.incident set stage = 'opened' where endpoint = any(array(
   limit 10000)))";
 
 constexpr const char* escalations_sql = R"(
-select i.endpoint, due.stage, p.state, p.cause, p.detail
+select i.endpoint, due.stage, p.state, p.cause, p.detail, i.since::text
 from postrider.incident i join diagnosis p using (endpoint)
 left join postrider.endpoint_health h using (endpoint),
 lateral (select case
@@ -100,6 +100,9 @@ from (select at, outcome from postrider.attempt
         and at > $2::timestamptz
       order by at desc limit 1000) as a
 where outcome = 'failed')";
+
+constexpr const char* lasting_failure_sql = R"(
+select $1::timestamptz >= $2::timestamptz + $3::int8 * interval '1 ms')";
 
 constexpr const char* later_success_sql = R"(
 select 1
@@ -203,14 +206,34 @@ std::string on_diagnosis(const char* statement) {
   return std::string{announcement::with_diagnosis_sql} + statement;
 }
 
-/// Whether a delivery succeeded after both `since` and the last failure.
-bool has_succeeded_again(transaction& work, std::int64_t endpoint,
-                         const std::string& since) {
-  const auto after =
-      work.exec_params1(last_failed_attempt_sql, endpoint, since)[0]
-          .as<std::string>();
+/// The time of the last failure after `since`, or else `since`.
+std::string last_failure_time(transaction& work, std::int64_t endpoint,
+                              const std::string& since) {
+  return work.exec_params1(last_failed_attempt_sql, endpoint, since)[0]
+      .as<std::string>();
+}
+
+bool has_success_after(transaction& work, std::int64_t endpoint,
+                       const std::string& after) {
   return !work.exec_params(later_success_sql, endpoint, after).empty()
          || !work.exec_params(later_pack_sql, endpoint, after).empty();
+}
+
+/// A loss remains a problem for a while although events get through again. That
+/// time does not count towards `failing_after`.
+bool has_ended_early(transaction& work, const pqxx::row& escalation,
+                     condition_cause cause,
+                     const notification_settings& rules) {
+  if (cause != condition_cause::dead_letters
+      && cause != condition_cause::expired)
+    return false;
+  const auto endpoint = escalation["endpoint"].as<std::int64_t>();
+  const auto since = escalation["since"].as<std::string>();
+  const auto last = last_failure_time(work, endpoint, since);
+  return !work.exec_params1(lasting_failure_sql, last, since,
+                            rules.failing_after.count())[0]
+              .as<bool>()
+         && has_success_after(work, endpoint, last);
 }
 
 void find_escalations(transaction& work, const notification_settings& rules,
@@ -221,7 +244,9 @@ void find_escalations(transaction& work, const notification_settings& rules,
     condition problem{
         parse_condition_cause(row["state"].c_str(), row["cause"].c_str())};
     problem.detail = row["detail"].c_str();
-    news.add(row["endpoint"].as<std::int64_t>(), row["stage"].c_str(), problem);
+    const auto stage = row["stage"].as<std::string>();
+    if (stage != "opened" || !has_ended_early(work, row, problem.cause, rules))
+      news.add(row["endpoint"].as<std::int64_t>(), stage, problem);
   }
 }
 
@@ -233,8 +258,8 @@ void find_endings(transaction& work, const notification_settings& rules,
   for (const auto& row :
        work.exec_params(recovery_candidates_sql, rules.recovered_after.count(),
                         recovery_batch))
-    if (const auto endpoint = row[0].as<std::int64_t>();
-        has_succeeded_again(work, endpoint, row[1].c_str()))
+    if (const auto endpoint = row[0].as<std::int64_t>(); has_success_after(
+            work, endpoint, last_failure_time(work, endpoint, row[1].c_str())))
       news.add(endpoint, "resolved");
 }
 

@@ -10,18 +10,23 @@ namespace postrider::store {
 namespace {
 
 // The first rows of each kind, with the number of that kind. Retries also end
-// when the endpoint is disabled.
+// when the endpoint is disabled. A count from before the latest loss is a lower
+// bound.
 constexpr const char* unsent_notices_sql = R"(
 select news, total, n.endpoint as key,
        postrider.endpoint_public_id(public_id) as endpoint, url,
        coalesce(nullif(description, ''), uid, '') as description, n.cause, n.remedy,
+       array_to_string(array(select pattern from postrider.subscription s
+                             where s.endpoint = n.endpoint
+                             order by pattern limit 40), ', ') as types,
        postrider.epoch_ms(n.since) as since,
        postrider.epoch_ms(n.disables_at) as disables_at,
        p.waiting, p.more as more_waiting,
        postrider.epoch_ms(case when h.retire_at < p.retry_until then h.retire_at
                                else p.retry_until end) as retry_until,
-       m.count as missed, m.more as more_missed,
-       coalesce(m.ended_until, now())::text as ended_until,
+       m.count as missed,
+       m.more or coalesce(m.counted_at, '-infinity') < m.ended_until as more_missed,
+       postrider.epoch_ms(m.ended_until) as ended_until,
        postrider.epoch_ms(m.since) as missed_since,
        postrider.epoch_ms(m.kept_until) as kept_until
 from (select n.*, k.news, e.public_id, e.url, e.description, e.uid,
@@ -42,10 +47,11 @@ left join postrider.endpoint_health h on h.endpoint = n.endpoint
 left join postrider.missed m on m.endpoint = n.endpoint
 where place <= $4::int4 order by place)";
 
+// Unlike a sum with an interval, these bounds rule out other days at planning.
 constexpr const char* latest_loss_sql = R"(
 select status, error, response from postrider.attempt
 where endpoint = $1::int8 and outcome <> 'succeeded' and final
-  and at between $2::timestamptz - interval '1 s' and $2::timestamptz + interval '1 s'
+  and at between to_timestamp($2::int8 / 1e3 - 1) and to_timestamp($2::int8 / 1e3 + 1)
 order by at desc limit 1)";
 
 std::optional<condition_time> notice_time(const pqxx::field& field) {
@@ -58,7 +64,7 @@ std::optional<condition_time> notice_time(const pqxx::field& field) {
 std::string latest_loss_of(transaction& work, const pqxx::row& notice) {
   const auto rows =
       work.exec_params(latest_loss_sql, notice["key"].as<std::int64_t>(),
-                       notice["ended_until"].c_str());
+                       notice["ended_until"].as<std::int64_t>(0));
   if (rows.empty())
     return {};
   return failure_text({rows[0]["status"].as<int>(0), rows[0]["error"].c_str(),
@@ -71,6 +77,7 @@ mail::notice read_notice(const pqxx::row& row, mail::notice_kind kind) {
   out.endpoint = row["endpoint"].c_str();
   out.description = row["description"].c_str();
   out.origin = origin_of(row["url"].c_str());
+  out.types = row["types"].c_str();
   out.cause = row["cause"].c_str();
   out.remedy = row["remedy"].c_str();
   out.since = notice_time(row["since"]).value_or(condition_time{});

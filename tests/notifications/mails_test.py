@@ -65,6 +65,23 @@ class Mails(MailCase):
                               if part["Content-ID"]], [LOGO])
             self.assertNotIn("-token", str(self.events(f"e{n}")))
 
+    def test_endpoints_on_one_host_can_be_told_apart(self):
+        smtp = self.enterContext(SmtpServer())
+        self.statuses["/path-token"] = 400
+        with self.node(None) as (api, _):
+            self.tenant(api, "acme")
+            ids = [api.call("POST", "/v1/endpoints", {
+                "tenant": "acme", "url": self.origin + "/path-token",
+                "types": types})["id"] for types in (["*"], ["b.*", "a"])]
+            self.publish(api, "acme", "a")
+            poll(lambda: len(self.sql("table postrider.notice")) == 2)
+        with self.node(smtp):
+            body = self.wait_for_mail(smtp, "acme", 1).body()
+        for one, types in zip(ids, ("all event types", "a, b.*")):
+            self.assertIn(f"endpoint {one} at {self.origin} is failing", body)
+            self.assertIn(f"Endpoint {one} at {self.origin}, for {types}", body)
+        self.assertNotIn("-token", body)
+
     def test_they_wait_for_a_dead_server_and_are_combined(self):
         smtp = self.enterContext(SmtpServer(listening=False))
         smtp.refusals = {"gone@example.com": "550 5.1.1 no such user",

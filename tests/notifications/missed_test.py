@@ -95,6 +95,42 @@ class Missed(MailCase):
                           ("old", "sent", "dismissed", "late")],
                          [[], [], [], [1]])
 
+    def test_an_outage_that_has_ended_opens_no_incident(self):
+        api, _ = self.enterContext(self.node(
+            None, "health.degraded_after=1000", *SHORT_OUTAGES))
+        self.tenant(api, "acme")
+        self.failing(api, "acme", "silent")
+        for uid in ("ended", "sporadic"):
+            self.short_outage(api, "acme", uid, 1)
+        poll(lambda: len(self.sql("table postrider.incident")) == 3)
+        # An hour passes, in which only one of them fails again.
+        self.sql("""
+            update postrider.incident i
+            set seen_at = seen_at - interval '1 hour',
+                since = since - (uid = 'sporadic')::int * interval '1 hour'
+            from postrider.endpoint e where e.id = i.endpoint""")
+        poll(lambda: self.stages("silent"))
+        self.assertEqual([self.stages(uid) for uid in ("ended", "sporadic")],
+                         [[], ["opened"]])
+
+    def test_a_recovery_mail_does_not_trust_an_outdated_count(self):
+        smtp = self.enterContext(SmtpServer())
+        with self.node(None) as (api, _):
+            self.tenant(api, "acme")
+            endpoint = self.failing(api, "acme", "orders")
+            poll(lambda: self.stages("orders")
+                 and self.counted_missed(api, endpoint))
+            self.repair("orders")
+            api.call("POST", f"/v1/endpoints/{endpoint}/enable")
+            self.publish(api, "acme", "orders")
+            poll(lambda: "resolved" in self.stages("orders"))
+        # As when thousands of endpoints wait to be counted.
+        self.sql("update postrider.missed set count = 0, counted_at = null, "
+                 "rested_at = now() + interval '1 min'")
+        with self.node(smtp):
+            self.assertIn("It may have missed events",
+                          self.wait_for_mail(smtp, "acme", 1).body())
+
     def test_they_wait_for_older_nodes_and_do_not_repeat_a_recovery_mail(self):
         smtp = self.enterContext(SmtpServer())
         api, _ = self.enterContext(self.node(smtp, *SHORT_OUTAGES))

@@ -5,6 +5,7 @@ import unittest
 import harness
 from harness import poll
 from mail_case import MailCase
+from procedures import commands, shell
 
 
 class Tenants(MailCase):
@@ -97,6 +98,27 @@ class Tenants(MailCase):
         self.assertEqual(self.api.request(
             "PATCH", "/api/v1/app/acme", {"metadata": {"svix.email": a}},
             key=link["token"]).status, 403)
+
+    def test_the_manual_makes_contacts_of_stored_svix_emails(self):
+        stored = {"acme": '{"svix.email": "a@example.com", "x": "\\" $y"}',
+                  "b": "{}", "c": '{"svix.email": "nobody"}',
+                  "d": '{"svix.email": "d@example.com"}'}
+        for tenant, metadata in stored.items():
+            self.tenant(self.api, tenant, "own@example.com")
+            self.sql("update postrider.tenant set metadata = %s where id = %s",
+                     metadata, tenant)
+        rows = ("select contacts, metadata from postrider.tenant "
+                "where id = any(%s) order by id")
+        before = self.sql(rows, list(stored))
+        [script] = commands("notifications.md", "Addresses stored for Svix")
+        for _ in range(2):
+            shell(script.replace("limit=250", "limit=2"), self.folder,
+                  POSTRIDER_URL=f"http://127.0.0.1:{self.api.port}",
+                  POSTRIDER_TOKEN_FILE=str(harness.API_KEY))
+            self.assertEqual(self.sql(rows, list(stored)), [
+                (["own@example.com", *added], metadata)
+                for added, (_, metadata) in zip(
+                    (["a@example.com"], [], [], ["d@example.com"]), before)])
 
     def test_search_and_condition(self):
         for tenant, name in (("acme", "ÄRZTE 100%"), ("b_ACME", ""),
