@@ -43,9 +43,25 @@ struct health_store_state {
     self->delayed_send(self, upkeep_every, atom::tick_v);
   }
 
+  void run_round() {
+    store_bottlenecks();
+    odd_round = !odd_round;
+    if (odd_round) {
+      record_uptime();
+      read_limits();
+    }
+    self->delayed_send(self, round_every, atom::again_v);
+  }
+
+  void record_uptime() {
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      health->record_uptime();
+      return true;
+    }));
+  }
+
   void read_limits() {
-    limits_due = !limits_due; // every other round
-    if (tenants && limits_due)
+    if (tenants)
       static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
         tenant_limits::overrides all;
         for (const auto& one : health->tenant_limits())
@@ -54,7 +70,6 @@ struct health_store_state {
         tenants->override(std::move(all));
         return true;
       }));
-    self->delayed_send(self, round_every, atom::again_v);
   }
 
   void store_bottlenecks() {
@@ -73,7 +88,7 @@ struct health_store_state {
   pointer self;
   bottlenecks stored;
   int unchanged = 0;
-  bool limits_due = false;
+  bool odd_round = false;
   store_watch watch;
   counters_ptr counters;
   std::shared_ptr<tenant_limits> tenants;
@@ -107,10 +122,7 @@ health_store(health_store_state::pointer self, store_options options,
         });
       },
       [&st](atom::tick) { st.upkeep(); },
-      [&st](atom::again) {
-        st.store_bottlenecks();
-        st.read_limits();
-      },
+      [&st](atom::again) { st.run_round(); },
   };
 }
 

@@ -79,6 +79,9 @@ on conflict (node) do update
       causes = excluded.causes, detail_numbers = excluded.detail_numbers,
       details = excluded.details)"};
 
+inline constexpr pg::statement record_uptime{
+    "record_uptime", "select postrider.record_uptime($1::uuid, $2::int4)"};
+
 inline constexpr pg::statement rescue_held{"rescue_held",
                                            "select postrider.rescue_held()"};
 inline constexpr pg::statement tenant_limits{"tenant_limits", R"(

@@ -99,6 +99,11 @@ int health_store::rescue_held() {
   return impl_->link.run(statements::rescue_held, {}).int4(0, 0);
 }
 
+void health_store::record_uptime(int chunk_size) {
+  impl_->link.run(statements::record_uptime,
+                  pg::params{}.id(impl_->node).int4(chunk_size));
+}
+
 void health_store::store_bottlenecks(const bottlenecks& current) {
   pg::array endpoints{pg::type::int8};
   pg::array causes{pg::type::text};

@@ -77,6 +77,10 @@ public:
   /// the number of endpoints.
   int rescue_held();
 
+  /// Notes that a node is running. After a time in which none did, each call
+  /// postpones the disabling of up to `chunk_size` endpoints by that time.
+  void record_uptime(int chunk_size = 500);
+
   /// Replaces this node's sample, and deletes those older than an hour.
   void store_bottlenecks(const bottlenecks& current);
 

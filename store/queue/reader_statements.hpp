@@ -299,7 +299,8 @@ inline constexpr pg::statement event_without_payload{
 /// traffic: a trial is due, an incident ends, what was held goes out. Tells
 /// whether anything is held for them; a suspended one for which nothing is has
 /// no need of a trial. The order is random because an endpoint stays due while
-/// it has nothing to probe with, and must not crowd out the others.
+/// it has nothing to probe with, and must not crowd out the others. After
+/// downtime, an endpoint that would be disabled waits for `record_uptime`.
 inline constexpr pg::statement health_due{"health_due", R"(
 select w.endpoint, w.partition, w.held
 from (
@@ -308,6 +309,8 @@ from (
   from postrider.endpoint_health h
   where least(h.trial_at, h.retire_at) <= now() and not h.paused
     and h.partition = any($1::int2[])
+    and (h.retire_at is null or h.retire_at > now()
+         or h.endpoint <= (select postrider.downtime_excused_upto()))
   order by random() limit $2::int4) w
 where w.held or w.state = 'degraded' or w.shedding or w.retire_at <= now()
 union all

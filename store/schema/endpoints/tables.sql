@@ -296,6 +296,23 @@ create index endpoint_health_state
 create index endpoint_health_paused on postrider.endpoint_health (endpoint)
   where paused;
 
+-- One row that says when a delivering node last reached the database; see
+-- `record_uptime`.
+create table postrider.uptime (
+  -- In the key for the same reason as `node_lease.beat`.
+  step         bigint primary key check (step between 1 and 1e18::bigint),
+  seen_at      timestamptz not null
+               check (seen_at between '1970-01-01Z' and '9999-01-01Z'),
+  -- The latest downtime.
+  down_from    timestamptz check (down_from between '1970-01-01Z' and '9999-01-01Z'),
+  down_until   timestamptz check (down_until between down_from and '9999-01-01Z'),
+  -- Endpoints up to this id have had it added to `excused`. Null once all have.
+  excused_upto bigint,
+  check (excused_upto is null or num_nulls(down_from, down_until) = 0)
+) with (autovacuum_vacuum_scale_factor = 0,
+        autovacuum_vacuum_threshold = 200,
+        autovacuum_analyze_threshold = 100000);
+
 -- A change of an endpoint's health state or pause, written by a trigger. An
 -- endpoint keeps its latest 100, for up to 30 days.
 create table postrider.health_change (

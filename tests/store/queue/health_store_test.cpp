@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
 #include <thread>
 
 using namespace postrider;
@@ -333,6 +334,84 @@ TEST_F(HealthStore, TellsWhoseTrialIsDueAndWhatGoesOut) {
   db(fmt::format("select postrider.operate_health({}, 'ep', 'enable', '')",
                  key));
   EXPECT_EQ(due().size(), 1u) << "it goes out";
+}
+
+class Downtime : public HealthStore {
+protected:
+  /// No node has run for the last 3 days. One endpoint was suspended before
+  /// that time, one in it and one after it.
+  Downtime() {
+    keeper.record_uptime();
+    EXPECT_EQ(db.one("select count(*) from postrider.uptime"), "0");
+    for (const std::string age : {"8 days", "2 days", "-1 h"}) {
+      if (age != "8 days")
+        key = std::stoll(endpoint({"order.*"}));
+      db(fmt::format("insert into postrider.endpoint_health (endpoint, "
+                     "partition, state, suspended_since, retire_at) "
+                     "select {}, 7, 'suspended', at, at + interval '7 days' "
+                     "from (select now() - interval '{}') as s(at)",
+                     key, age));
+    }
+    keeper.record_uptime();
+    stop_nodes_for("3 days");
+  }
+  void stop_nodes_for(const std::string& time) {
+    db("update postrider.uptime set seen_at = now() - interval '" + time + "'");
+  }
+  std::string days_left() {
+    return record("string_agg(round(extract(epoch from retire_at - now()) "
+                  "/ 86400)::text, ' ' order by endpoint)");
+  }
+  std::size_t due() {
+    return store::reader{url}
+        .health_due(std::array<std::uint16_t, 1>{7}, 10)
+        .size();
+  }
+};
+
+TEST_F(Downtime, PostponesEachSuspensionOnceByItsPartOfTheTime) {
+  EXPECT_EQ(days_left(), "-1 5 7");
+  EXPECT_EQ(due(), 0u);
+  keeper.record_uptime(1);
+  EXPECT_EQ(days_left(), "2 5 7");
+  for (int call = 0; call < 3; ++call)
+    other.record_uptime(1);
+  EXPECT_EQ(days_left(), "2 7 7");
+  EXPECT_EQ(record("count(*) filter (where revision > 0)"), "2");
+}
+
+TEST_F(Downtime, DelaysButDoesNotPreventADisablingThatWasDueBefore) {
+  stop_nodes_for("1 h");
+  EXPECT_EQ(due(), 0u);
+  keeper.record_uptime();
+  EXPECT_EQ(due(), 1u);
+}
+
+TEST_F(Downtime, AddsASecondOneThatInterruptsTheFirst) {
+  keeper.record_uptime(1);
+  stop_nodes_for("1 day");
+  for (int call = 0; call < 3; ++call)
+    keeper.record_uptime();
+  EXPECT_EQ(days_left(), "3 8 7");
+}
+
+TEST_F(Downtime, WaitsForALockedEndpointWithoutDisablingIt) {
+  db("begin; select from postrider.endpoint for update");
+  keeper.record_uptime();
+  EXPECT_EQ(due(), 0u);
+  db("rollback");
+  EXPECT_EQ(days_left(), "-1 5 7");
+  keeper.record_uptime();
+  EXPECT_EQ(days_left(), "2 7 7");
+}
+
+TEST_F(Downtime, IsNotTheTimeBetweenTwoRunsOfAProcessor) {
+  db(fmt::format("insert into postrider.node (id, name, processor) "
+                 "values ('{}', 'p', true)",
+                 to_string(node_of(2))));
+  other.record_uptime();
+  EXPECT_EQ(days_left(), "-1 5 7");
+  EXPECT_EQ(due(), 1u);
 }
 
 // A large backlog is held while others go on.
