@@ -95,6 +95,14 @@ public:
 
   client::pool& connections() { return pool_; }
 
+  void explain_dns_failure(client::steady::time_point began,
+                           std::function<void(bool)> done) {
+    later([this, began, done = std::move(done)] {
+      if (!ended_)
+        pool_.names().explain_failure(began, done);
+    });
+  }
+
   bool on_loop() const {
     return std::this_thread::get_id() == thread_.get_id();
   }
@@ -205,6 +213,12 @@ http_client::open_stream(const url& where,
                          std::weak_ptr<stream_handler> handler) {
   return impl_->connections().open_stream(where, std::move(as), connect_timeout,
                                           std::move(handler));
+}
+
+void http_client::explain_dns_failure(
+    std::chrono::steady_clock::time_point began,
+    std::function<void(bool)> done) const {
+  impl_->explain_dns_failure(began, std::move(done));
 }
 
 bool http_client::on_loop() const {

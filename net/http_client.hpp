@@ -160,6 +160,12 @@ public:
               std::chrono::milliseconds connect_timeout,
               std::weak_ptr<stream_handler> handler);
 
+  /// For a lookup by another library that began at `began` and got no answer:
+  /// tells `done`, on the loop's thread, whether this node's resolver is the
+  /// cause. Callable from any thread. After `stop`, `done` is not called.
+  void explain_dns_failure(std::chrono::steady_clock::time_point began,
+                           std::function<void(bool)> done) const;
+
   /// The caller is on the loop's thread.
   bool on_loop() const;
   /// Runs `job` on the loop when what is ready now has run. From any thread;

@@ -34,6 +34,7 @@ public:
   std::shared_ptr<byte_stream>
   open_stream(const url& where, std::shared_ptr<const endpoint_extras> as,
               steady::duration timeout, std::weak_ptr<stream_handler> handler);
+  resolver& names() { return names_; }
   /// Before many are submitted: hears what has come for those that are idle.
   void look() { ready_.poll(); }
   /// If the event loop is running late, extends the deadlines of requests that

@@ -146,10 +146,34 @@ std::optional<outcome> producer::inspect(const client& kafka,
     return outcome{attempt_error::cancelled};
   const auto down = kafka.brokers().down_since();
   if (!down
-      || now - std::max(*down, records.oldest()) < settings_.connect_timeout)
+      || now - std::max(*down, records.oldest()) < settings_.connect_timeout) {
+    dns_error_.reset();
     return std::nullopt;
-  return kafka.brokers().recent_error().value_or(
+  }
+  auto failure = kafka.brokers().recent_error().value_or(
       outcome{attempt_error::connect_timeout, "no broker responded in time"});
+  if (failure.error == attempt_error::dns_unavailable)
+    return explain_dns_failure(std::move(failure), records.oldest());
+  return failure;
+}
+
+std::optional<outcome> producer::explain_dns_failure(outcome failure,
+                                                     clock::time_point began) {
+  const auto loop = settings_.node.loop.lock();
+  if (!loop)
+    return failure;
+  if (!dns_error_) {
+    dns_error_ =
+        std::make_shared<std::atomic<attempt_error>>(attempt_error::none);
+    loop->explain_dns_failure(began, [error = dns_error_](bool ours) {
+      *error = ours ? attempt_error::resolver_failure
+                    : attempt_error::dns_unavailable;
+    });
+  }
+  failure.error = *dns_error_;
+  if (failure.error == attempt_error::none)
+    return std::nullopt;
+  return failure;
 }
 
 void producer::end_jobs(record_queue& records, const outcome& result) {

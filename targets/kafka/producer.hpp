@@ -2,8 +2,10 @@
 
 #include "targets/kafka/record_queue.hpp"
 
+#include <atomic>
 #include <condition_variable>
 #include <cstdint>
+#include <memory>
 #include <mutex>
 #include <thread>
 #include <vector>
@@ -52,6 +54,10 @@ private:
   bool take_jobs(record_queue& records);
   std::optional<outcome> inspect(const client& kafka,
                                  const record_queue& records);
+  /// `failure`, with our resolver as its error if that is the cause. Nothing
+  /// while the check runs.
+  std::optional<outcome> explain_dns_failure(outcome failure,
+                                             clock::time_point began);
   void end_jobs(record_queue& records, const outcome& result);
   void wake();
 
@@ -65,6 +71,8 @@ private:
   bool cancelled_ = false;
   clock::time_point last_busy_ = clock::now();
   outcome last_outcome_;
+  /// The result of the resolver's check; `none` while it runs.
+  std::shared_ptr<std::atomic<attempt_error>> dns_error_;
   std::thread thread_;
 };
 

@@ -9,11 +9,10 @@ RESOLVER = {
     # Svix's Python tests expect the server to be in a container.
     "/etc/hosts": "127.0.0.1 localhost host.docker.internal\n",
     "/etc/resolv.conf": "nameserver 127.0.0.1\n",
-    "/etc/nsswitch.conf": "hosts: files\n",
 }
 
 
-def isolate() -> None:
+def isolate(libc_uses_dns: bool = False) -> None:
     """Restarts the script in new namespaces, and returns inside them."""
     if not os.environ.pop("IN_OWN_NETWORK", ""):
         if subprocess.run([*UNSHARE, "true"], capture_output=True).returncode:
@@ -24,7 +23,8 @@ def isolate() -> None:
     subprocess.check_call(["ip", "link", "set", "lo", "up"])
     links = subprocess.check_output(["ip", "-brief", "link", "show", "up"])
     assert len(links.splitlines()) == 1, links
-    for path, content in RESOLVER.items():
+    hosts = "hosts: files dns\n" if libc_uses_dns else "hosts: files\n"
+    for path, content in (*RESOLVER.items(), ("/etc/nsswitch.conf", hosts)):
         with tempfile.NamedTemporaryFile("w") as file:
             print(content, file=file, flush=True)
             subprocess.check_call(["mount", "--bind", file.name, path])
