@@ -1,10 +1,22 @@
 #include "api/endpoints/test_send.hpp"
 
 #include "api/common/list.hpp"
+#include "core/health/outage.hpp"
 #include "store/catalog/access/portal_refusal.hpp"
 #include "targets/target.hpp"
 
 namespace postrider::api {
+
+namespace {
+
+/// The detail of a fault of the platform describes the operator's network.
+attempt_result for_customer(attempt_result result) {
+  if (platform_fault_of(result) != bottleneck::none)
+    result.detail = "the request failed because of a problem on our side";
+  return result;
+}
+
+} // namespace
 
 void send_test(const call_ptr& request, store::catalog& db, const uuid& id,
                const event_ptr& event, test_responder respond) {
@@ -33,7 +45,8 @@ void send_test(const call_ptr& request, store::catalog& db, const uuid& id,
         if (result.error == attempt_error::cancelled && !result.status)
           return answer(*request,
                         try_again("draining", "this node is shutting down"));
-        respond(*request, what, result);
+        respond(*request, what,
+                request->who.portal ? for_customer(result) : result);
       });
   if (!begun)
     answer(*request,

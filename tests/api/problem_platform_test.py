@@ -78,6 +78,11 @@ class PlatformFaults(ProblemCase):
         tested = self.api.call("POST", f"/v1/endpoints/{endpoints[0]}/test", {})
         self.assertEqual((tested["error"], tested["would_retry"]),
                          ("resolver_failure", True))
+        token = self.api.call("POST", f"/v1/tenants/{self.tenant}/portal", {})
+        shown = self.api.call("POST", f"/v1/endpoints/{endpoints[0]}/test", {},
+                              key=token["token"])
+        self.assertIn("on our side", shown["detail"])
+        self.assertNotIn("on our side", tested["detail"])
         for response in REFUSED, SERVFAIL, None:
             checks = set()
 
@@ -94,6 +99,16 @@ class PlatformFaults(ProblemCase):
                 sorted(one["status_code"] for one in self.attempts(3)),
                 [200, 200, 204])
         poll(lambda: not self.problems()["data"])
+
+    def test_kafkas_lookups_tell_our_resolver_from_a_tenants(self):
+        self.start("http.connect_timeout=1s")
+        endpoint = self.at("a", "kafka://broker.test/orders", retry="1h")
+        self.send(type="a")
+        self.is_ours(endpoint, "platform_resolver", "did not resolve")
+        self.assertEqual(self.get("/v1/attempts")["data"], [])
+        with name_server(
+                lambda name: SERVFAIL if "broker" in name else NXDOMAIN):
+            self.assertEqual(self.attempts()[0]["error"], "dns_unavailable")
 
     def test_a_tenants_name_servers_are_not_our_resolver(self):
         self.start("http.connect_timeout=1s")
@@ -217,7 +232,31 @@ class PlatformFaults(ProblemCase):
         poll(lambda: sql(self.db, "select from postrider.endpoint_health where "
                          "suspended_since is null and excused = '0'"))
 
+    def test_downtime_disables_no_endpoint(self):
+        self.start("health.min_outage=1s")
+        endpoint = self.own("a", 410)
+        self.send(type="a")
+        self.reaches(endpoint, cause="circuit_open")
+        poll(lambda: sql(self.db, "select from postrider.uptime"))
+        self.stop()
+        # It had a day left when the nodes were stopped for two.
+        sql(self.db, """
+            update postrider.endpoint_health
+            set suspended_since = now() - interval '8 days',
+                retire_at = now() - interval '1 day', trial_at = now();
+            update postrider.uptime set seen_at = now() - interval '2 days'""")
+        probes = len(self.requests("a"))
+        self.enterContext(node(self.db))
+        self.start()
+        self.send(type="a")
+        poll(lambda: len(self.requests("a")) > probes)
+        poll(lambda: sql(self.db, "select from postrider.endpoint_health "
+                         "where trial_at > now()"))
+        self.assertEqual(sql(self.db, """
+            select state, round(extract(epoch from retire_at - now()) / 3600)
+            from postrider.endpoint_health"""), [("suspended", 24)])
+
 
 if __name__ == "__main__":
-    isolate()
+    isolate(libc_uses_dns=True)
     unittest.main()
