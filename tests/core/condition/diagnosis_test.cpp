@@ -174,9 +174,16 @@ TEST(Diagnosis, FailuresAreNamedFromAClosedList) {
     EXPECT_EQ(failure_kind_of(failure_texts.at(i)),
               static_cast<failure_kind>(i));
   EXPECT_EQ(failure_status_of(failure_text({503, "", "body"})), 503);
-  EXPECT_EQ(
-      failure_text({0, "tls_certificate", "certificate is not yet valid"}),
-      "certificate not yet valid");
+  for (const auto& [explanation, text] : {
+           std::pair{"certificate is not yet valid",
+                     "certificate not yet valid"},
+           {"certificate has expired", "certificate expired"},
+           {"hostname mismatch", "certificate for another host name"},
+           {"self-signed certificate", "self-signed certificate"},
+           {"self-signed certificate in certificate chain",
+            "untrusted certificate or incomplete chain"},
+       })
+    EXPECT_EQ(failure_text({0, "tls_certificate", explanation}), text);
   EXPECT_EQ(failure_text({0, "tls_certificate", "<b>certificate has expired"}),
             "invalid certificate");
   EXPECT_EQ(failure_text({0, "connection_reset", "certificate has expired"}),
