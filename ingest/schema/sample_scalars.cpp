@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::size_t max_sample_characters = 2'048;
 constexpr std::size_t max_pattern_sample_steps = 20'000;
+constexpr std::size_t max_sample_number_bytes = 400; ///< any `double` fits
 
 /// Each `#` stands for a digit that depends on the variant.
 constexpr std::pair<std::string_view, std::string_view> format_samples[] = {
@@ -42,6 +43,7 @@ std::optional<double> extreme_keyword(const applied_schemas& schemas,
     const auto* value = part->find(keyword);
     double number = 0;
     if (value && value->what == json_node::type::number
+        && value->text.size() <= max_sample_number_bytes
         && std::from_chars(value->text.begin(), value->text.end(), number).ec
                == std::errc{})
       out = std::min(out.value_or(number), number, before);

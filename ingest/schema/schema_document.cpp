@@ -9,6 +9,13 @@ schema_document::schema_document(std::string_view schema,
     : tree_{schema}, index_{tree_.root(), unchecked, report_} {}
 
 const json_node* schema_document::target(const json_node& schema) {
+  const auto [known, is_new] = targets_.try_emplace(&schema);
+  if (is_new)
+    known->second = resolve(schema);
+  return known->second;
+}
+
+const json_node* schema_document::resolve(const json_node& schema) {
   for (const auto* name : {"$ref", "$dynamicRef"}) {
     const auto* reference = keyword(schema, name);
     if (!reference || reference->what != json_node::type::string)

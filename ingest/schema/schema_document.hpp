@@ -2,6 +2,7 @@
 
 #include "ingest/schema/schema_index.hpp"
 
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
@@ -33,10 +34,14 @@ public:
   schema_location locate(const json_node& schema) const;
 
 private:
+  const json_node* resolve(const json_node& schema);
+
   json_tree tree_;
   faults errors_;
   schema_report report_{"", errors_, nullptr};
   schema_index index_;
+  /// Resolving takes time in proportion to the length of a reference.
+  std::map<const json_node*, const json_node*> targets_;
 };
 
 /// The members of an object in the order of its text; none for another value.

@@ -6,6 +6,7 @@
 #include "ingest/schema/schema_document.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -18,6 +19,7 @@ namespace {
 
 constexpr std::size_t max_sample_rounds = 32;
 constexpr std::size_t max_sample_steps = 100'000; ///< of all rounds
+constexpr std::size_t name_bytes_per_step = 64;
 constexpr std::size_t max_sample_depth = 32;
 constexpr std::size_t max_sample_items = 256;
 constexpr std::size_t max_applied_schemas = 64;
@@ -26,6 +28,9 @@ constexpr std::size_t variants_per_value = 4;
 // Beyond these, only what is required is written.
 constexpr std::size_t optional_sample_depth = 6;
 constexpr std::size_t optional_sample_bytes = 8 * 1024;
+
+constexpr std::array<std::string_view, 7> sample_types{
+    "string", "number", "integer", "boolean", "object", "array", "null"};
 
 using schema_list = std::vector<const json_node*>;
 
@@ -47,6 +52,9 @@ schema_list examples_in(const applied_schemas& schemas) {
     out.push_back(&one);
   if (const auto* one = schemas.first("example"))
     out.push_back(one);
+  std::erase_if(out, [](const json_node* one) {
+    return one->raw.size() > max_sample_bytes;
+  });
   return out;
 }
 
@@ -56,14 +64,14 @@ bool allows_type(const json_node& schema, std::string_view type) {
     return name.text == type || (type == "integer" && name.text == "number");
   };
   return !given || is_named(*given)
-         || std::ranges::any_of(array_items(given), is_named);
+         || std::ranges::any_of(
+             first_nodes(array_items(given), sample_types.size()), is_named);
 }
 
 std::string_view sample_type(const applied_schemas& schemas, bool is_root,
                              std::size_t variant) {
   std::vector<std::string_view> allowed;
-  for (const auto* type :
-       {"string", "number", "integer", "boolean", "object", "array", "null"})
+  for (const auto type : sample_types)
     if (std::ranges::all_of(schemas.parts, [&](const json_node* part) {
           return allows_type(*part, type);
         }))
@@ -168,12 +176,20 @@ private:
     return steps_ > max_sample_steps || bytes_ > max_sample_bytes;
   }
 
+  static place place_in(const place& parent, std::string_view name,
+                        std::size_t shift) {
+    return {pointer_to(parent.pointer, name), parent.depth + 1,
+            parent.shift + shift};
+  }
+
   std::size_t variant_at(const std::string& pointer) const {
     const auto found = variants_.find(pointer);
     return found == variants_.end() ? 0 : found->second;
   }
 
-  bool is_open(const json_node* schema) const { return open_.contains(schema); }
+  bool is_open(const json_node* schema) const {
+    return std::ranges::find(open_, schema) != open_.end();
+  }
 
   /// Prefers a branch that is not null, and ends recursion where it can.
   const json_node* choose(std::span<const json_node> branches,
@@ -239,11 +255,11 @@ private:
       return counted(std::string{listed->raw});
     if (type != "object" && type != "array")
       return counted(scalar(applied, type, variant + at.shift));
-    const auto outer = open_;
-    open_.insert(applied.parts.begin(), applied.parts.end());
+    const auto outer = open_.size();
+    open_.insert(open_.end(), applied.parts.begin(), applied.parts.end());
     auto out = type == "object" ? object_at(applied, at, variant)
                                 : array_at(applied, at, variant);
-    open_ = outer;
+    open_.resize(outer);
     return out;
   }
 
@@ -280,7 +296,8 @@ private:
     const auto least = applied.count("minProperties", max_sample_items);
     for (auto n = names.size(); n < least; ++n)
       required.insert(names.emplace_back("key" + std::to_string(n + 1)));
-    steps_ += names.size();
+    for (const auto& name : names)
+      steps_ += 1 + name.size() / name_bytes_per_step;
     std::set<std::string_view> seen;
     std::vector<std::pair<std::string, bool>> out;
     for (const auto& name : names)
@@ -294,11 +311,11 @@ private:
     json_writer out;
     out.begin_object();
     for (const auto& [name, is_required] : member_names(applied)) {
-      const place below{pointer_to(at.pointer, name), at.depth + 1,
-                        at.shift + variant};
+      if (is_spent())
+        break;
+      const auto below = place_in(at, name, variant);
       const auto schemas = member_schemas(applied, name);
-      if (is_spent()
-          || !(is_required || (variant % 2 == 0 && is_wanted(schemas, below))))
+      if (!is_required && (variant % 2 == 1 || !is_wanted(schemas, below)))
         continue;
       bytes_ += name.size() + 3;
       out.key(name).raw(value_at(schemas, below));
@@ -316,8 +333,7 @@ private:
     json_writer out;
     out.begin_array();
     for (std::size_t i = 0; i < std::max(least, usual) && !is_spent(); ++i) {
-      const place below{pointer_to(at.pointer, std::to_string(i)), at.depth + 1,
-                        at.shift + variant + i};
+      const auto below = place_in(at, std::to_string(i), variant + i);
       const auto schemas = item_schemas(applied, i);
       if (i >= least && (variant % 2 == 1 || !is_wanted(schemas, below)))
         break;
@@ -328,7 +344,7 @@ private:
 
   schema_document& document_;
   std::map<std::string, std::size_t> variants_; ///< by pointer
-  std::set<const json_node*> open_; ///< the schemas of the enclosing values
+  schema_list open_; ///< the schemas of the enclosing values
   std::size_t steps_ = 0;
   std::size_t bytes_ = 0;
 };
@@ -346,7 +362,7 @@ payload_sample sample_of_schema(std::string_view schema,
   schema_document document{schema, unchecked};
   sample_builder builder{document};
   for (const auto* one : examples_in(builder.applied_to_root()))
-    if (one->raw.size() <= max_sample_bytes && !rules->judge(one->raw))
+    if (!rules->judge(one->raw))
       return {std::string{one->raw}, sample_source::examples};
   for (std::size_t round = 0; round < max_sample_rounds; ++round) {
     auto json = builder.build();

@@ -219,6 +219,7 @@ class Examples(PortalCase):
                 {"properties": {"a": {"not": {}}, "b": False, "c": text()}},
                 {"c": "string"},
             ),
+            (record(a=text(examples=["x" * 70_000])), {"a": "string"}),
         ):
             example = self.register(schema=schema)
             self.assertEqual(
@@ -265,6 +266,25 @@ class Examples(PortalCase):
             example = self.register(schema=schema)
             self.assertEqual(example["source"], "approximate")
             self.assertLess(len(json.dumps(example["payload"])), 70_000)
+
+    def test_long_names_and_lists_do_not_multiply_the_work(self):
+        """Otherwise each takes about a minute, which is the timeout."""
+
+        def many(schema):
+            for _ in range(2):
+                schema = {"type": "array", "minItems": 256, "items": schema}
+            return schema
+
+        name = "n" * 500_000
+        for fields in (
+            {
+                "schema": many({"$ref": f"#/$defs/{name}"})
+                | {"$defs": {name: {"type": "null"}}}
+            },
+            {"schema": many({"properties": {name * 2: False}})},
+            {"schema": many({"type": [""] * 250_000}), "unchecked": ["type"]},
+        ):
+            self.assertEqual(self.register(**fields)["source"], "approximate")
 
     def test_a_replay_without_subscribers_says_so(self):
         self.register()
