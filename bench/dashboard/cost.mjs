@@ -1,7 +1,6 @@
 // What an open overview page and the scan for problems cost.
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { processCpu } from "../peers/cpu.mjs";
 import { signIn } from "./browser.mjs";
 import { underLoad } from "./load.mjs";
 import { median } from "./median.mjs";
@@ -29,19 +28,9 @@ function replay(node, requests, window, windowMs) {
   ]);
 }
 
-/**
- * The CPU seconds of the connections that look for problems and incidents. One
- * of them also stores the statistics.
- * @param {Node} node
- */
-async function scanCpuOf(node) {
-  const pids = await node.psql(
-    "-c",
-    "select pid from pg_stat_activity where application_name in " +
-      "('postrider tallies', 'postrider notifications')",
-  );
-  return () => processCpu(pids.split("\n").map(Number));
-}
+// While these are held, no node looks for problems, updates incidents or counts
+// missed events.
+const scanLocks = [7305452116, 7305452117, 7305452118];
 
 /**
  * @param {Node} node
@@ -90,11 +79,15 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
     ((repeated.cores - idle.cores) * repeated.elapsed) /
     (repeated.result * recordedSeconds);
 
-  const scanCpu = await scanCpuOf(node);
-  let scanShare = 0;
+  // The scans share their connections with other jobs, so their CPU is what an
+  // idle node saves without them. They would make up for a pause, so it is last.
+  const longWindow = () => measure(() => sleep(pairs * windowMs));
+  const scanCores =
+    (await longWindow()).cores -
+    (await node.holding(scanLocks, longWindow)).cores;
+
   const rounds = await underLoad(node, receiver, async () => {
     await undisturbed(); // Warm-up.
-    const [scanBefore, allBefore] = [scanCpu(), node.cpu()];
     const done = [];
     for (let pair = 0; pair < pairs; pair++) {
       // The order alternates, so that a drift in speed cancels out.
@@ -104,7 +97,6 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
       );
       done.push({ withPage, without: first ?? (await undisturbed()) });
     }
-    scanShare = (scanCpu() - scanBefore) / (node.cpu() - allBefore);
     return done;
   });
 
@@ -116,7 +108,7 @@ export async function measureCost(node, receiver, browser, { seconds, pairs }) {
     cores_for_page: pageCores,
     cores_delivering: deliveringCores,
     cpu_percent: (100 * pageCores) / deliveringCores,
-    scan_cpu_percent: 100 * scanShare,
+    scan_cpu_percent: (100 * scanCores) / deliveringCores,
     rate_without_page: median(rounds.map(({ without }) => without.rate)),
     rate_with_page: median(rounds.map(({ withPage }) => withPage.rate)),
     rate_ratio: median(ratios),

@@ -107,6 +107,10 @@ export async function startNode(binary, dir) {
   const postmaster = parseInt(
     readFileSync(`${dir}/data/postmaster.pid`, "utf8"),
   );
+  const psqlOptions = [
+    ...["-XqAt", "-v", "ON_ERROR_STOP=1", "-h", `${dir}/run`, "-p", "5432"],
+    ...["-U", "postrider", "-d", "postrider"],
+  ];
   return {
     origin,
     key,
@@ -143,10 +147,31 @@ export async function startNode(binary, dir) {
     /** @param {string[]} options */
     async psql(...options) {
       const { stdout } = await promisify(execFile)("psql", [
-        ...["-XqAt", "-v", "ON_ERROR_STOP=1", "-h", `${dir}/run`, "-p", "5432"],
-        ...["-U", "postrider", "-d", "postrider", ...options],
+        ...psqlOptions,
+        ...options,
       ]);
       return stdout.trim();
+    },
+
+    /**
+     * Holds advisory locks while `work` runs.
+     * @template T
+     * @param {number[]} keys
+     * @param {() => Promise<T>} work
+     */
+    async holding(keys, work) {
+      const psql = spawn("psql", psqlOptions);
+      const exited = once(psql, "close");
+      const locks = keys.map((key) => `pg_advisory_lock(${key})`);
+      psql.stdin.write(`select ${locks.join(", ")};\n`);
+      try {
+        await Promise.race([once(psql.stdout, "data"), exited]);
+        if (psql.exitCode !== null) throw new Error("psql took no locks");
+        return await work();
+      } finally {
+        psql.stdin.end();
+        await exited;
+      }
     },
   };
 }
