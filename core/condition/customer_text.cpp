@@ -38,7 +38,7 @@ constexpr auto failure_sequels = [] {
        "to skip that event."},
       {circuit_open, "", then_send},
       {errors, "", then_send},
-      {dead_letters, "We have stopped retrying the events that failed.",
+      {dead_letters, "Some events failed and are no longer retried.",
        "Then choose \"Send missed events\"."},
       {backoff, "The events that failed are waiting for our next retry.",
        "To skip the wait, choose \"Send missed events\"."},

@@ -199,6 +199,13 @@ await dashboardSuite(
       await sees(page, "Everything is working");
       assert.match(page.url(), /#\/endpoints$/);
       await expectAccessible(page, "portal-well");
+
+      receiver.respond("/mails", 400);
+      await given.publish("mails", shop);
+      await sees(page, "You have 1 missed event");
+      await page
+        .getByText("Your events were delivered")
+        .waitFor({ state: "detached" });
     });
 
     await test("every kind of trouble is put in a customer's words", async (t) => {

@@ -12,7 +12,7 @@ function Result({
 }: {
   outcome: Outcome;
   total: number;
-}): VNode {
+}): VNode | null {
   const close = <button onClick={() => (sending.value = null)}>Close</button>;
   const shared = { role: "status", actions: close } as const;
   switch (outcome.stage) {
@@ -46,6 +46,8 @@ function Result({
           responded.
         </Notice>
       );
+    case "outdated":
+      return null;
     case "delivered":
       return (
         <Notice {...shared} tone="good" title="Your events were delivered">
@@ -66,7 +68,8 @@ function Progress({ of }: { of: Sending }): VNode {
   const outcome = data ?? { stage: "sending", sent: 0 };
   useLayoutEffect(() => {
     // After a failure, the count also falls if the events are dismissed.
-    if (previous.current === "failed") sending.value = null;
+    if (previous.current === "failed" || outcome.stage === "outdated")
+      sending.value = null;
     if (outcome.stage !== "sending") refreshAll();
     previous.current = outcome.stage;
   }, [outcome.stage]);

@@ -143,7 +143,7 @@ function Setup({ endpoint }: { endpoint: EndpointDetails }): VNode {
       {isNew && <Steps done={arrived ? 4 : 1} />}
       {isNew && (
         <Notice tone="good" title="Your endpoint was added">
-          We send its events from now on. Three steps are left.
+          We send its events from now on.{!arrived && " Three steps are left."}
         </Notice>
       )}
       <Step name="secret" numbered={isNew}>

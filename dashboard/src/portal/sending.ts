@@ -17,7 +17,8 @@ export interface Sending {
 export type Outcome =
   | { stage: "sending"; sent: number }
   | { stage: "failed"; missed: number }
-  | { stage: "waiting" | "delivered" };
+  // `outdated`: they were delivered, but others have been missed since.
+  | { stage: "waiting" | "delivered" | "outdated" };
 
 /** The latest one that the customer started. */
 export const sending = new Signal<Sending | null>(null);
@@ -86,10 +87,14 @@ export async function loadOutcome(
   { counts, startedAt, delivered }: Sending,
   signal: AbortSignal,
 ): Promise<Outcome> {
-  if (delivered.size === counts.size) return { stage: "delivered" };
   const { data } = await api<List<MissedRow>>("GET", missedRowsPath, {
     signal,
   });
+  if (
+    data.some(({ id }) => delivered.has(id)) &&
+    delivered.size === counts.size
+  )
+    return { stage: "outdated" };
   let [sent, missed, waiting] = [0, 0, false];
   for (const [id, count] of counts) {
     const stored = data.find((row) => row.id === id);
