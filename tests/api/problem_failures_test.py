@@ -24,7 +24,8 @@ class Failures(ProblemCase):
         self.api.call("POST", f"/v1/deliveries/{first['delivery']}/retry")
 
         found = self.reaches(rejecting, state="failing", cause="dead_letters",
-                             lost=38, waiting=0, action="recover", more=False)
+                             lost=38, waiting=0, action="recover", more=False,
+                             missed=38)
         self.assertEqual(len(self.requests("rejecting")), found["affected"])
         self.assertIn("HTTP 400", found["message"])
         self.reaches(dead, state="failing", cause="errors", waiting=2, lost=0)
