@@ -1,5 +1,8 @@
 """The round trips of background operations, on the shared Citus cluster."""
 import unittest
+from contextlib import closing
+
+import psycopg2
 
 from harness import migrated_database, node, poll, sql
 
@@ -11,6 +14,10 @@ class Operations(unittest.TestCase):
         db = self.enterContext(migrated_database())
         (name,), = sql(db, "select current_database()")
         sql(db, f"alter database {name} set track_functions = pl")
+        # Stops the counting of missed events, which looks deliveries up too.
+        counter = self.enterContext(closing(psycopg2.connect(db)))
+        counter.autocommit = True
+        counter.cursor().execute("select pg_advisory_lock(7305452118)")
         with node(db) as (api, _):
             api.call("PUT", "/v1/tenants/t", {})
             endpoint = "/v1/endpoints/" + api.call("POST", "/v1/endpoints", {
