@@ -165,7 +165,7 @@ notice_text word_notice(const notice& one) {
 }
 
 std::string endpoint_details(const notice& one) {
-  const auto place = "Endpoint " + one.endpoint + " at " + one.origin;
+  auto place = "Endpoint " + one.endpoint + " at " + one.origin;
   if (one.types.empty())
     return place;
   return place + ", for "

@@ -19,6 +19,7 @@ notice draw_notice(std::mt19937& random) {
   };
   notice out;
   out.kind = static_cast<notice_kind>(random() % notice_kind_names.size());
+  out.endpoint = "ep_1";
   out.origin = "https://a.example";
   out.waiting = random() % 2 == 0 ? 0 : 17;
   out.retry_until = maybe_day(11);
