@@ -46,7 +46,8 @@ struct health_store_state {
   void run_round() {
     store_bottlenecks();
     odd_round = !odd_round;
-    if (odd_round) {
+    // Only a node that delivers has tenants' limits.
+    if (odd_round && tenants) {
       record_uptime();
       read_limits();
     }
@@ -61,15 +62,14 @@ struct health_store_state {
   }
 
   void read_limits() {
-    if (tenants)
-      static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
-        tenant_limits::overrides all;
-        for (const auto& one : health->tenant_limits())
-          all.emplace(one.tenant,
-                      tenant_limits::limits{one.max_in_flight, one.rate});
-        tenants->override(std::move(all));
-        return true;
-      }));
+    static_cast<void>(watch.run<bool>(store_query::upkeep, [&] {
+      tenant_limits::overrides all;
+      for (const auto& one : health->tenant_limits())
+        all.emplace(one.tenant,
+                    tenant_limits::limits{one.max_in_flight, one.rate});
+      tenants->override(std::move(all));
+      return true;
+    }));
   }
 
   void store_bottlenecks() {

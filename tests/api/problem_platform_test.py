@@ -246,6 +246,10 @@ class PlatformFaults(ProblemCase):
                 retire_at = now() - interval '1 day', trial_at = now();
             update postrider.uptime set seen_at = now() - interval '2 days'""")
         probes = len(self.requests("a"))
+        with node(self.db, "node.role=api"):
+            time.sleep(1)
+        self.assertTrue(sql(self.db, "select seen_at < now() - interval '1 day'"
+                            " from postrider.uptime")[0][0])
         self.enterContext(node(self.db))
         self.start()
         self.send(type="a")
