@@ -1,6 +1,6 @@
 find_library(RAPIDCHECK_LIBRARY rapidcheck REQUIRED)
 find_package(CURL REQUIRED)
-postrider_test(core_test UNITE LABEL unit SHARDS 2
+postrider_test(core_test UNITE LABEL unit SHARDS 4
   SOURCES
     access_test.cpp
     http/address_test.cpp
