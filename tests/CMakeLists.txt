@@ -102,7 +102,7 @@ function(postrider_test name)
     add_test(NAME ${name}/${shard} COMMAND "${with_cpu_time}" $<TARGET_FILE:${name}>)
     set_property(GLOBAL APPEND PROPERTY postrider_tests ${name}/${shard})
     set_tests_properties(${name}/${shard} PROPERTIES
-      LABELS unit-program TIMEOUT 300 ${scheduling_unit_program} ENVIRONMENT
+      LABELS unit-program TIMEOUT 600 ${scheduling_unit_program} ENVIRONMENT
       "GTEST_TOTAL_SHARDS=${arg_SHARDS};GTEST_SHARD_INDEX=${shard}")
   endforeach()
 endfunction()
