@@ -6,7 +6,7 @@ import threading
 import unittest
 from datetime import datetime, timedelta
 
-from harness import poll, poll_equal
+from harness import poll, poll_equal, sql
 from insight_case import TenantInsightCase
 from missed_case import MissedHelpers
 
@@ -276,6 +276,49 @@ class Missed(MissedHelpers, TenantInsightCase):
         self.assertEqual(self.missed(endpoint), 1)
         self.statuses["/a"] = 204
         self.api.call("POST", self.api.only_delivery(event) + "/retry", {})
+        self.expect_missed(endpoint, 0)
+
+    def test_a_retry_that_ends_before_it_is_a_problem_stops_counting(self):
+        self.statuses["/a"] = 500
+        endpoint = self.endpoint("/a", retry="1h")
+        event = self.send()
+        self.attempts(endpoint=endpoint)
+        self.statuses["/a"] = 204
+        self.send()
+        self.attempts(2, endpoint=endpoint)
+
+        def count_again():
+            sql(
+                self.db,
+                """
+                insert into postrider.missed_change
+                select id, now(), now() from postrider.endpoint
+                where tenant = %s""",
+                self.tenant,
+            )
+
+        count_again()
+        self.expect_missed(endpoint, 1)
+        # The count has long been the same, and is confirmed once more.
+        ((aged_at,),) = sql(
+            self.db,
+            """
+            update postrider.missed set changed_at = now() - interval '1 day'
+            where tenant = %s returning clock_timestamp()""",
+            self.tenant,
+        )
+        count_again()
+        poll(
+            lambda: sql(
+                self.db,
+                """
+                select 1 from postrider.missed
+                where tenant = %s and counted_at > %s""",
+                self.tenant,
+                aged_at,
+            )
+        )
+        self.api.call("POST", self.api.only_delivery(event) + "/cancel", {})
         self.expect_missed(endpoint, 0)
 
     def test_a_recovery_ends_a_long_retry_after(self):

@@ -103,9 +103,9 @@ const std::string missed_row_sql =
        postrider.epoch_ms(m.changed_at) as changed_at,
        (select e.deleted_at is null from postrider.endpoint e
         where e.id = m.endpoint) is true as is_live,
-       m.dismissed_before is not null or m.recover_at is not null
-         or exists (select from postrider.problem p
-                    where p.endpoint = m.endpoint and p.waiting > 0) as is_needed,
+       m.dismissed_before is not null or m.recover_at is not null as is_needed,
+       exists (select from postrider.problem p
+               where p.endpoint = m.endpoint and p.waiting > 0) as is_watched,
        set_config('synchronous_commit', 'off', true)
 from postrider.missed m where m.endpoint = $1::int8)";
 
@@ -204,19 +204,23 @@ void count_again(transaction& work, std::int64_t endpoint,
   const auto found = is_live ? missed_query{work, endpoint}.count_known(work)
                              : missed_query::tally{};
   const auto& count = found.count;
+  const bool is_watched = row["is_watched"].as<bool>();
   if (!is_live
-      || (count.total == 0 && !count.more && !row["is_needed"].as<bool>())) {
+      || (count.total == 0 && !count.more && !is_watched
+          && !row["is_needed"].as<bool>())) {
     work.exec_params0(delete_missed_sql, endpoint, !is_live);
     return;
   }
   const auto now = time_of(row["now"]);
-  const bool is_same = count.total == row["count"].as<std::int64_t>();
+  // Only a problem that counts them reports that retries have ended.
+  const bool is_stable = count.total == row["count"].as<std::int64_t>()
+                         && (is_watched || count.by_kind.back() == 0);
   // With nothing found yet, the next count goes on where this one stopped.
   const auto wait =
       count.more && count.total == 0
           ? -days{1}
           : missed_rules::recheck_after(
-              is_same ? now - time_of(row["changed_at"]) : milliseconds{0});
+              is_stable ? now - time_of(row["changed_at"]) : milliseconds{0});
   const auto kept = found.since.and_then([&](time_ms since) {
     return missed_rules::kept_until(since, retryable_for, now);
   });
