@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from bulk_actions import act_on_selection
 from facts import Facts
+from harness import sql
 from missed_rules import lacks, miscounted_retries, miscounts, nothing_lacks
 from observations import REPORT_WITHIN, Audit, Counts
 from recovery import recover
@@ -59,28 +60,57 @@ def await_reading(read, violations, readings=REPORT_WITHIN):
     return reading
 
 
+def skip_documented_delays(tenant):
+    """recovery.md: what has expired or is gone can count for another hour, and
+    counting has a budget of time, which a starved machine uses up."""
+    seen = tenant.seen
+    outdated = {tenant.ids[one.endpoint] for one in seen.deliveries
+                if one.state in ("failed", "cancelled")
+                and (one.event in seen.expired_payloads
+                     or (event := seen.events.get(one.event))
+                     and (event.expires_at or event.is_old))}
+    sql(tenant.cluster.db, """
+        update postrider.missed_scan set rested_at = now();
+        update postrider.missed m set due_at = least(due_at, now())
+        from postrider.endpoint e where e.id = m.endpoint
+          and postrider.endpoint_public_id(e.public_id) = any(%s)""",
+        list(outdated))
+
+
 def await_counts(tenant, expected):
-    return await_reading(lambda: read_counts(tenant, others_are_idle=True),
-                         lambda counts: miscounts(counts, expected))
+    def read():
+        skip_documented_delays(tenant)
+        return read_counts(tenant, others_are_idle=True)
+
+    return await_reading(read, lambda counts: miscounts(counts, expected))
 
 
 def only_refused(tenant, endpoint):
-    """The deliveries that the receiver has seen and not accepted."""
+    """The deliveries that the receiver has seen and not accepted, and those
+    that got no response, as when the proxy fails during a request."""
+    attempts = tenant.cluster.rows(
+        f"/v1/attempts?endpoint={tenant.ids[endpoint]}")
+    unanswered = {row["delivery"] for row in attempts
+                  if not row.get("status_code")}
     seen = [(item.delivery, request.status)
             for request in list(tenant.receiver.requests)
             if request.endpoint == endpoint for item in request.items]
     return ({delivery for delivery, _ in seen}
-            - {delivery for delivery, status in seen if status == 200})
+            - {delivery for delivery, status in seen if status == 200}
+            | unanswered)
 
 
 def count_retries(tenant):
     """recovery.md: they count once the endpoint has a problem."""
+    def read():
+        skip_documented_delays(tenant)
+        return (read_counts(tenant, others_are_idle=False),
+                {endpoint: only_refused(tenant, endpoint)
+                 for endpoint, fields in tenant.fields.items()
+                 if fields["retry"] == DISTANT_RETRY})
+
     tenant.seen.waiting = await_reading(
-        lambda: (read_counts(tenant, others_are_idle=False),
-                 {endpoint: only_refused(tenant, endpoint)
-                  for endpoint, fields in tenant.fields.items()
-                  if fields["retry"] == DISTANT_RETRY}),
-        lambda reading: miscounted_retries(*reading), 2 * REPORT_WITHIN)
+        read, lambda reading: miscounted_retries(*reading), 2 * REPORT_WITHIN)
 
 
 @contextmanager
