@@ -9,6 +9,7 @@ mode=
 filter=
 only_failed=
 fail_fast=
+last_start=
 programs=()
 # What runs and what does not, each in the order of tests/suites.txt.
 suites=()
@@ -66,7 +67,7 @@ read_options() {
   local added='' removed='' chosen='' suite_option='' long='' name
   while [ $# -gt 0 ]; do
     case $1 in
-      --suite=* | --without=* | --changed=* | --filter=*)
+      --suite=* | --without=* | --changed=* | --filter=* | --last-start=*)
         set -- "${1%%=*}" "${1#*=}" "${@:2}"
         continue
         ;;
@@ -90,6 +91,12 @@ read_options() {
       --filter)
         filter=${2-}
         [ -n "$filter" ] || usage_error "--filter needs a regular expression"
+        shift
+        ;;
+      --last-start)
+        last_start=${2-}
+        [[ $last_start =~ ^(0|[1-9][0-9]{0,3})$ ]] ||
+          usage_error "--last-start needs a number of minutes"
         shift
         ;;
       --failed) only_failed=yes ;;

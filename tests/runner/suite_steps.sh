@@ -164,6 +164,27 @@ run_timed_tests() {
   done
 }
 
+last_suites=(upgrade interop sanitize)
+
+# Skips the last suites if --last-start has passed, and else waits for their builds.
+await_last_suites() {
+  local name kept=()
+  if [ -z "$last_start" ] || [ "$SECONDS" -lt $((60 * last_start)) ]; then
+    stage "wait for the other builds" wait_for_background
+    return
+  fi
+  stop_background
+  background=
+  for name in "${suites[@]}"; do
+    if has "$name" "${last_suites[@]}"; then
+      skip_check "suite $name" "the suites before it took $last_start minutes or more"
+    else
+      kept+=("$name")
+    fi
+  done
+  suites=("${kept[@]}")
+}
+
 run_suites() {
   local name
   if [ -n "$filter" ]; then drop_suites_without_tests; fi
@@ -178,10 +199,10 @@ run_suites() {
   # While tests wait, the idle CPU time goes to other builds than theirs.
   in_background prepare_last_suites
   for name in "${suites[@]}"; do
-    if has "$name" upgrade interop sanitize && [ -n "$background" ]; then
-      stage "wait for the other builds" wait_for_background
+    if has "$name" "${last_suites[@]}" && [ -n "$background" ]; then await_last_suites; fi
+    if [ "$name" != lint ] && has "$name" "${suites[@]}"; then
+      stage "$name" run_suite "$name"
     fi
-    [ "$name" = lint ] || stage "$name" run_suite "$name"
   done
   wait_for_background
   stage "timed tests" run_timed_tests

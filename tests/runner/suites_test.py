@@ -1,5 +1,6 @@
 """Which suites tests/run chooses, and that every test is in one."""
 
+import re
 import shutil
 import subprocess
 import tempfile
@@ -40,6 +41,15 @@ CHOOSE = """set -euo pipefail
 . tests/runner/options.sh
 read_options "$@"
 echo "$mode|${suites[*]}|${left_out[*]}|$filter"
+"""
+RUN = """set -euo pipefail
+for part in options stages suite_steps; do . tests/runner/$part.sh; done
+install_packages() { :; }; start_postgres() { :; }; prepare_last_suites() { :; }
+build_suites() { SECONDS=$((60 * MINUTES)); }
+run_part() { echo "ran $1"; }
+read_options "$@"
+begin_run
+run_suites
 """
 
 
@@ -178,9 +188,30 @@ class Options(Checkout):
                 (["--changed"], "--changed needs a git revision"),
                 (["--changed", "HEAD"], "HEAD is not a commit"),
                 (["--all", "--quick"], "--all cannot be combined with --quick"),
+                (["--last-start", "1h"], "needs a number of minutes"),
                 (["--failed"], "needs an earlier run")):
             with self.subTest(options):
                 self.assertIn(text, self.refusal(*options))
+
+
+class LastStart(Checkout):
+    def run_after(self, minutes, *options):
+        """The suites that run and those that are skipped."""
+        for name in "stages.sh", "suite_steps.sh":
+            shutil.copy(ROOT / "tests/runner" / name,
+                        self.root / "tests/runner")
+        done = self.call("bash", "-c", RUN.replace("MINUTES", str(minutes)),
+                         "tests/run", "--all", "--without", "lint", *options)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return (set(re.findall(r"(?m)^ran (\w+)", done.stdout)),
+                re.findall(r"(?m)^suite (\w+):", done.stdout))
+
+    def test_only_a_late_run_skips_the_last_suites_and_names_them(self):
+        first, last = {"default", "browser", "systems"}, ["interop", "sanitize"]
+        everything = first | set(last), []
+        self.assertEqual(self.run_after(90), everything)
+        self.assertEqual(self.run_after(50, "--last-start=55"), everything)
+        self.assertEqual(self.run_after(55, "--last-start=55"), (first, last))
 
 
 class Changed(Checkout):
