@@ -33,6 +33,7 @@ partition_loads::moves(const store::heartbeat& got,
   if (std::exchange(epochs_, got.epochs) != got.epochs || got.free > 0)
     balancer_.pause_until(now + settle_time);
   std::vector<partition_load> own;
+  own.reserve(tracked_.size());
   for (const auto& [partition, one] : tracked_)
     own.push_back({partition, one.load.value()});
   auto out = balancer_.step(published_, std::move(own), got.loads, now);

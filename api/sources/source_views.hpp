@@ -42,8 +42,8 @@ list_page<Row> page_from(std::vector<Row> rows, int limit, Key key_of_row) {
 /// Responds with a list that belongs to the source in the path.
 /// `find(call, catalog, list_place)` returns its page, or nothing for 404.
 template <class Find, class Write>
-void answer_source_list(call_ptr request, std::string_view list, Find find,
-                        Write write) {
+void answer_source_list(call_ptr request, std::string_view list,
+                        const Find& find, const Write& write) {
   auto query = read_query(*request);
   if (auto* refused = std::get_if<problem>(&query))
     return answer(*request, std::move(*refused));

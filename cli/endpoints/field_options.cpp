@@ -98,6 +98,7 @@ CLI::Option* add_field_option(CLI::App& command, const endpoint_field& field,
     return option->check(number_or_none())->type_name("N");
   if (field.kind == text_kind::choice) {
     std::vector<std::string> choices;
+    choices.reserve(field.choices.size() + 1);
     for (const auto choice : field.choices)
       choices.push_back(fold_case(choice));
     if (field.nullable())

@@ -26,6 +26,7 @@ void mask_echoed_secrets(attempt_result& result, const endpoint& to,
   if (result.body_excerpt.empty() && result.detail.empty() && !has_location)
     return;
   std::vector<std::string> keys;
+  keys.reserve(to.keys.size());
   for (const auto& key : to.keys)
     keys.push_back(key.text());
   std::vector<std::string_view> secrets{to.hidden.begin(), to.hidden.end()};

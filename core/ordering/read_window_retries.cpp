@@ -19,6 +19,7 @@ constexpr std::int64_t due_overlap = 10'000'000;
 
 std::vector<std::int64_t> read_window::due_skipped() const {
   std::vector<std::int64_t> out;
+  out.reserve(due_lagging_.size());
   for (const auto& [endpoint, since] : due_lagging_)
     out.push_back(endpoint);
   return out;

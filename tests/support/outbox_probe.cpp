@@ -137,6 +137,6 @@ int main() {
     } catch (const store::error& failure) {
       result = {{"error", failure.what()}};
     }
-    std::cout << result.dump(-1, ' ', true) << std::endl;
+    std::cout << result.dump(-1, ' ', true) << '\n' << std::flush;
   }
 }

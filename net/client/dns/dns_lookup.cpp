@@ -171,8 +171,7 @@ void dns_lookup::socket_changed(int fd, bool read, bool write) {
   if (!socket) {
     socket = std::make_shared<watched_socket>(io_);
     boost::system::error_code error;
-    socket->handle.assign(fd, error);
-    if (error)
+    if (socket->handle.assign(fd, error))
       return finish({{}, error.message(), attempt_error::local_resources});
   }
   socket->read.wanted = read;

@@ -120,7 +120,7 @@ private:
   void finish(bool split) {
     const auto place =
         requests_.begin() + below(static_cast<int>(requests_.size()));
-    const auto request = *place;
+    const auto request = std::move(*place);
     requests_.erase(place);
     last_part_ += split ? 2 : 0;
     for (auto i = request.size(); i-- > 0;) {

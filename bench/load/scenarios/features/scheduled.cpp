@@ -15,6 +15,7 @@ void schedule_for_tomorrow(bench_stage& stage, std::uint64_t count) {
   constexpr std::uint64_t step = 1000;
   const auto targets = stage.targets();
   std::vector<std::string> types;
+  types.reserve(step);
   for (std::uint64_t i = 0; i < step; ++i)
     types.push_back(targets[i % targets.size()].type);
   store::bench_rows rows{stage.database_url()};
