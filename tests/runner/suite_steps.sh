@@ -164,29 +164,13 @@ run_timed_tests() {
   done
 }
 
-last_suites=(upgrade interop sanitize)
-
-# Skips the last suites if --last-start has passed, and else waits for their builds.
-await_last_suites() {
-  local name kept=()
-  if [ -z "$last_start" ] || [ "$SECONDS" -lt $((60 * last_start)) ]; then
-    stage "wait for the other builds" wait_for_background
-    return
-  fi
-  stop_background
-  background=
-  for name in "${suites[@]}"; do
-    if has "$name" "${last_suites[@]}"; then
-      skip_check "suite $name" "the suites before it took $last_start minutes or more"
-    else
-      kept+=("$name")
-    fi
-  done
-  suites=("${kept[@]}")
+# Whether --last-start has passed for this suite.
+is_too_late_for() {
+  ! has "$1" lint default && [[ -n $last_start && $SECONDS -ge $((60 * last_start)) ]]
 }
 
 run_suites() {
-  local name
+  local name started=()
   if [ -n "$filter" ]; then drop_suites_without_tests; fi
   [ "${#suites[@]}" != 0 ] || usage_error "no test matches $filter"
   if [ "$mode" = --sanitize ]; then stage "sanitizer packages" deploy/prepare sanitize; fi
@@ -199,11 +183,19 @@ run_suites() {
   # While tests wait, the idle CPU time goes to other builds than theirs.
   in_background prepare_last_suites
   for name in "${suites[@]}"; do
-    if has "$name" "${last_suites[@]}" && [ -n "$background" ]; then await_last_suites; fi
-    if [ "$name" != lint ] && has "$name" "${suites[@]}"; then
-      stage "$name" run_suite "$name"
+    if is_too_late_for "$name"; then
+      stop_background
+      background=
+      skip_check "suite $name" "not started within $last_start minutes"
+      continue
     fi
+    started+=("$name")
+    if has "$name" upgrade interop sanitize && [ -n "$background" ]; then
+      stage "wait for the other builds" wait_for_background
+    fi
+    [ "$name" = lint ] || stage "$name" run_suite "$name"
   done
+  suites=("${started[@]}")
   wait_for_background
   stage "timed tests" run_timed_tests
 }

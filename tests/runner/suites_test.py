@@ -46,7 +46,7 @@ RUN = """set -euo pipefail
 for part in options stages suite_steps; do . tests/runner/$part.sh; done
 install_packages() { :; }; start_postgres() { :; }; prepare_last_suites() { :; }
 build_suites() { SECONDS=$((60 * MINUTES)); }
-run_part() { echo "ran $1"; }
+run_part() { echo "ran $1"; SECONDS=$((SECONDS + 600)); }
 read_options "$@"
 begin_run
 run_suites
@@ -196,7 +196,7 @@ class Options(Checkout):
 
 class LastStart(Checkout):
     def run_after(self, minutes, *options):
-        """The suites that run and those that are skipped."""
+        """The suites that run, for ten minutes each, and those skipped."""
         for name in "stages.sh", "suite_steps.sh":
             shutil.copy(ROOT / "tests/runner" / name,
                         self.root / "tests/runner")
@@ -206,12 +206,12 @@ class LastStart(Checkout):
         return (set(re.findall(r"(?m)^ran (\w+)", done.stdout)),
                 re.findall(r"(?m)^suite (\w+):", done.stdout))
 
-    def test_only_a_late_run_skips_the_last_suites_and_names_them(self):
-        first, last = {"default", "browser", "systems"}, ["interop", "sanitize"]
-        everything = first | set(last), []
-        self.assertEqual(self.run_after(90), everything)
-        self.assertEqual(self.run_after(50, "--last-start=55"), everything)
-        self.assertEqual(self.run_after(55, "--last-start=55"), (first, last))
+    def test_only_a_late_run_skips_suites_and_names_them(self):
+        names = ["default", "browser", "systems", "interop", "sanitize"]
+        self.assertEqual(self.run_after(90), (set(names), []))
+        for built_after, count in (5, 5), (25, 4), (45, 2), (90, 1):
+            self.assertEqual(self.run_after(built_after, "--last-start=60"),
+                             (set(names[:count]), names[count:]))
 
 
 class Changed(Checkout):
