@@ -29,7 +29,7 @@ std::optional<condition_time> kept_until(condition_time since,
 class budget {
 public:
   /// The longest that one turn goes on counting.
-  static constexpr milliseconds per_turn{500};
+  static constexpr milliseconds per_turn{2'000};
 
   budget(condition_time full_at, condition_time now);
 

@@ -44,6 +44,15 @@ TEST(MissedRules, EndlessWorkGetsTwoPercentOfTheTime) {
   }
 }
 
+// On a busy database, a count takes that long and turns are 10 s apart.
+TEST(MissedRules, ATurnHasRoomForTwentySlowCounts) {
+  budget turn{a_midnight, a_midnight};
+  int counts = 0;
+  for (; turn.allows(false); ++counts)
+    turn.spend(100ms);
+  EXPECT_EQ(counts, 20);
+}
+
 TEST(MissedRules, RoutineChecksLeaveRoomForStaleCounts) {
   auto full_at = a_midnight;
   for (int i = 0; i < 100; ++i) {
