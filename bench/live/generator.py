@@ -2,10 +2,14 @@
 import re
 import select
 import socket
+import time
+from collections import deque
+from collections.abc import Callable
 
 from .ledger import Ledger
 from .workload import PLACEHOLDER
 
+TICK = 0.001
 CONTENT_LENGTH = re.compile(rb"\r\n[Cc]ontent-[Ll]ength: *(\d+)")
 
 
@@ -21,16 +25,25 @@ def is_complete(response: bytes) -> bool:
 class Generator:
     """Never retries. An event that finds every connection busy waits."""
 
-    def __init__(self, port: int, requests: list[bytes], ledger: Ledger,
+    def __init__(self, port: int, requests: list[bytes],
+                 tenant_of: Callable[[int], int], ledger: Ledger,
                  connections: int) -> None:
         self.port, self.ledger, self.connections = port, ledger, connections
         self.requests = [each.split(PLACEHOLDER.encode()) for each in requests]
+        self.tenant_of = tenant_of
         self.poller = select.epoll()
         self.sockets: dict[int, socket.socket] = {}
-        self.idle: list[int] = []
+        self.idle: deque[int] = deque()
         self.in_flight: dict[int, int] = {}
         self.partial: dict[int, bytes] = {}
         self.sent = 0
+
+    def wait(self) -> None:
+        """Sending once a tick keeps the cost low at high rates."""
+        time.sleep(TICK)
+
+    def take_connection(self) -> int:
+        return self.idle.pop() if self.idle else self.connect()
 
     def send(self, now: float) -> None:
         free = self.connections - len(self.in_flight)
@@ -38,12 +51,12 @@ class Generator:
             number = self.ledger.first + self.sent
             self.sent += 1
             try:
-                fd = self.idle.pop() if self.idle else self.connect()
+                fd = self.take_connection()
             except OSError:
                 self.ledger.respond(number, 0)
                 continue
             self.in_flight[fd] = number
-            parts = self.requests[number % len(self.requests)]
+            parts = self.requests[self.tenant_of(number)]
             try:
                 self.sockets[fd].sendall((b"%09d" % number).join(parts))
             except OSError:
@@ -82,3 +95,19 @@ class Generator:
         for fd in list(self.sockets):
             self.drop(fd)
         self.poller.close()
+
+
+class Producers(Generator):
+    """Uses all of its connections in turn, and sends without a tick."""
+
+    def wait(self) -> None:
+        if len(self.in_flight) == self.connections:
+            self.poller.poll(0.1)
+        else:
+            due = self.ledger.start + self.ledger.offset(self.sent)
+            time.sleep(min(0.1, max(0, due - time.time())))
+
+    def take_connection(self) -> int:
+        if len(self.sockets) < self.connections:
+            return self.connect()
+        return self.idle.popleft()

@@ -1,5 +1,7 @@
 """What happened to each event of one trial."""
 import math
+import random
+from bisect import bisect_right
 from collections import Counter
 
 
@@ -14,12 +16,17 @@ class Ledger:
         self.arrived_at = [math.inf] * count
         self.refusals: Counter[int] = Counter()
         self.duplicated: set[int] = set()
+        self.failed: set[int] = set()  # Got a 503, and no success yet.
+        self.retried = 0
         self.missing = 0  # Acknowledged, but has not arrived.
         self.expired = self.late = 0
 
     def due(self, now: float) -> int:
         elapsed = now - self.start
         return max(0, min(self.count, math.floor(elapsed * self.rate) + 1))
+
+    def offset(self, index: int) -> float:
+        return index / self.rate
 
     def respond(self, number: int, status: int) -> None:
         """Status 0 stands for a broken connection or no response."""
@@ -30,18 +37,23 @@ class Ledger:
         else:
             self.refusals[status] += 1
 
-    def arrive(self, number: int, at: float) -> None:
+    def arrive(self, number: int, at: float, failed: bool = False) -> None:
         index = number - self.first
         if index < 0:  # From an earlier trial.
             return
         if self.arrived_at[index] == math.inf:
             self.arrived_at[index] = at
             self.missing -= self.acknowledged[index]
+            if failed:
+                self.failed.add(index)
+        elif index in self.failed and not failed:
+            self.failed.remove(index)
+            self.retried += 1
         else:
             self.duplicated.add(index)
 
     def delay(self, index: int) -> float:
-        return self.arrived_at[index] - self.start - index / self.rate
+        return self.arrived_at[index] - self.start - self.offset(index)
 
     def cannot_pass(self, known_until: float) -> bool:
         """Every arrival before `known_until` must have been recorded."""
@@ -71,3 +83,20 @@ class Ledger:
                 "not_arrived": self.missing - lost,
                 "duplicated": sum(self.acknowledged[index]
                                   for index in self.duplicated)}
+
+
+class PoissonLedger(Ledger):
+    """Its events are due at independent random times, the same in each run."""
+
+    def __init__(self, first: int, count: int, start: float, rate: float,
+                 limit: float = 1) -> None:
+        super().__init__(first, count, start, rate, limit)
+        rng = random.Random(1)
+        self.offsets = sorted(rng.uniform(0, count / rate)
+                              for _ in range(count))
+
+    def due(self, now: float) -> int:
+        return bisect_right(self.offsets, now - self.start)
+
+    def offset(self, index: int) -> float:
+        return self.offsets[index]

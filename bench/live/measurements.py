@@ -1,12 +1,16 @@
-"""The two measurements: the highest rate, and recovery from kill -9."""
+"""The tests, each of which returns its result as JSON."""
 import math
 import time
 from dataclasses import asdict
 from functools import partial
 from typing import Any
 
+from . import services, usage
+from .generator import Producers
+from .ledger import Ledger
+from .processes import Failure
 from .search import Trial, bracket, highest_held
-from .stage import LOG_DELAY, Stage
+from .stage import DRAIN_SECONDS, LOG_DELAY, MAX_BACKLOG, Stage
 
 # The p99 limit and the length of a probe, in seconds. The second search is for
 # a system that meets the first limit at no rate tried.
@@ -14,6 +18,8 @@ SEARCHES = ((1, 8), (5, 20))
 KILL_RATE = 100
 KILL_AFTER = 10
 RECOVERY_SECONDS = 240  # Twice the longest redelivery timeout, Convoy's.
+STEADY_RATE, STEADY_CONNECTIONS = 500, 64
+LIGHT_RATE, LIGHT_CONNECTIONS = 20, 4
 
 
 def as_json(trial: Trial) -> dict[str, Any]:
@@ -26,12 +32,57 @@ def measure_rate(stage: Stage, first: int | None, hold: int) -> dict[str, Any]:
     best = None
     for limit, probe_seconds in SEARCHES:
         stage.say(f"searching for the highest rate with p99 under {limit} s")
-        probe = partial(stage.trial, min(hold, probe_seconds), limit)
+        probe = partial(stage.trial, min(hold, probe_seconds), limit,
+                        retries=False)
         if rate := first or bracket(probe, start):
             if best := highest_held(partial(stage.trial, hold, limit), rate):
                 break
     return {"best": as_json(best) if best else None,
             "trials": list(map(as_json, stage.trials))}
+
+
+def measure_steady(stage: Stage, rate: int, connections: int,
+                   hold: int) -> dict[str, Any]:
+    # Each new database connection prepares and plans its statements first.
+    stage.trial(min(hold, 3), DRAIN_SECONDS, rate, False, connections)
+    services.start_counting_commits(stage.processes)
+    before = services.commits(stage.processes)
+    trial = stage.trial(hold, DRAIN_SECONDS, rate, True, connections)
+    if not trial.passed or trial.missing:
+        raise Failure(f"events were refused, missing or not retried: {trial}")
+    commits = services.commits(stage.processes) - before
+    return {**as_json(trial), "commits_per_event": commits / (rate * hold)}
+
+
+def measure_producer(stage: Stage, hold: int) -> dict[str, Any]:
+    ledger = stage.schedule(20_000, hold)  # More than a producer can send.
+    stage.publish(ledger, lambda now: now > ledger.start + hold, 1, Producers,
+                  MAX_BACKLOG)
+    seconds = time.time() - ledger.start
+    stage.drain(ledger)
+    if ledger.missing or ledger.refusals:
+        raise Failure(f"{ledger.missing} events are missing; refusals by "
+                      f"status: {dict(ledger.refusals)}")
+    return {"rate": sum(ledger.acknowledged) / seconds, "seconds": hold}
+
+
+def measure_idle(stage: Stage, hold: int) -> dict[str, Any]:
+    stage.trial(min(hold, 3), DRAIN_SECONDS, STEADY_RATE)
+    roots = stage.processes.components()
+    before, start = usage.cpu_seconds(roots), time.time()
+    time.sleep(hold)
+    after, seconds = usage.cpu_seconds(roots), time.time() - start
+    percent = {name: round((after[name] - before[name]) * 100 / seconds, 2)
+               for name in after}
+    delay = None
+    if published := stage.system.publish_by_sql(stage.next_number):
+        ledger = Ledger(stage.next_number, 1, published, 1)
+        ledger.respond(stage.next_number, 200)
+        stage.drain(ledger)
+        if ledger.missing:
+            raise Failure("the event published by SQL did not arrive")
+        delay = ledger.delay(0)
+    return {"cpu_percent": percent, "seconds": hold, "sql_event": delay}
 
 
 def measure_kill(stage: Stage) -> dict[str, Any]:
@@ -67,3 +118,20 @@ def measure_kill(stage: Stage) -> dict[str, Any]:
             "unfinished": readings[-1], "arrived_after_kill": len(delayed),
             "recovery_seconds": round(max(delayed, default=0), 1),
             "waited_seconds": round(time.time() - killed_at)}
+
+
+def measure(test: str, stage: Stage, rate: int | None,
+            hold: int) -> dict[str, Any]:
+    match test:
+        case "rate":
+            return measure_rate(stage, rate, hold)
+        case "steady":
+            return measure_steady(stage, rate or STEADY_RATE,
+                                  STEADY_CONNECTIONS, hold)
+        case "light":
+            return measure_steady(stage, LIGHT_RATE, LIGHT_CONNECTIONS, hold)
+        case "producer":
+            return measure_producer(stage, hold)
+        case "idle":
+            return measure_idle(stage, hold)
+    return measure_kill(stage)

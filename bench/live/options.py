@@ -5,16 +5,18 @@ from collections.abc import Callable, Collection
 from pathlib import Path
 
 from .processes import Failure, find_file
+from .profiles import PROFILES
 from .receiver import find_nginx
 from .systems.base import System
 from .systems.convoy import Convoy
 from .systems.outpost import Outpost
-from .systems.postrider import Postrider
+from .systems.postrider import Baseline, Postrider
 from .systems.svix import Svix
 from .table import TABLES
 
 SYSTEMS: dict[str, type[System]] = {
-    "postrider": Postrider, "svix": Svix, "outpost": Outpost, "convoy": Convoy}
+    "postrider": Postrider, "svix": Svix, "outpost": Outpost, "convoy": Convoy,
+    "baseline": Baseline}
 
 
 def any_of(known: Collection[str]) -> Callable[[str], list[str]]:
@@ -40,7 +42,10 @@ def read_options() -> argparse.Namespace:
     for name in [*SYSTEMS, "out"]:
         parser.add_argument(f"--{name}", type=lambda to: Path(to).absolute())
     parser.add_argument("--systems", type=any_of(SYSTEMS))
-    parser.add_argument("--tests", type=any_of(TABLES), default=list(TABLES))
+    parser.add_argument("--tests", type=any_of(TABLES),
+                        default=["rate", "kill"])
+    parser.add_argument("--receivers", type=any_of(PROFILES), default=["warm"])
+    parser.add_argument("--rounds", type=between(1, 100), default=1)
     parser.add_argument("--rate", type=between(1, 100_000))
     parser.add_argument("--hold", type=between(1, 3600), default=60)
     parser.add_argument("--payload", type=between(64, 32768))

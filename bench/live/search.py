@@ -20,10 +20,14 @@ class Trial:
     other_cores: float = 0
     missing: int = 0
     refusals: dict[int, int] = field(default_factory=dict)
+    handshakes_per_event: float = 0
+    resumed_share: float = 0
+    retried: int = 0
+    not_retried: int = 0
 
     @property
     def passed(self) -> bool:
-        return self.p99 < self.limit
+        return self.p99 < self.limit and not self.not_retried
 
 
 Run = Callable[[int], Trial]

@@ -10,6 +10,11 @@ from pathlib import Path
 TICKS = os.sysconf("SC_CLK_TCK")
 
 
+def own_seconds(pid: int) -> float:
+    """As clock_getcpuclockid does. Ticks are too coarse for an idle server."""
+    return time.clock_gettime(~pid << 3 | 2)
+
+
 def members(roots: dict[int, str]) -> Iterator[tuple[str, int, float]]:
     """Component, pid and CPU seconds, including those of exited children."""
     parents, seconds = {}, {}
@@ -17,8 +22,9 @@ def members(roots: dict[int, str]) -> Iterator[tuple[str, int, float]]:
         with suppress(OSError):
             stat = Path(f"/proc/{pid}/stat").read_bytes()
             fields = stat.rpartition(b")")[2].split()
+            seconds[pid] = own_seconds(pid) + sum(
+                map(int, fields[13:15])) / TICKS
             parents[pid] = int(fields[1])
-            seconds[pid] = sum(map(int, fields[11:15])) / TICKS
     for pid in parents:
         ancestor = pid
         while ancestor and ancestor not in roots:

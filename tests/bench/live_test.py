@@ -5,15 +5,17 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from collections import Counter
 from pathlib import Path
 
 BENCH = Path(__file__).resolve().parents[2] / "bench"
 sys.path.insert(0, str(BENCH))
 from live.generator import is_complete  # noqa: E402
-from live.ledger import Ledger  # noqa: E402
+from live.ledger import Ledger, PoissonLedger  # noqa: E402
 from live.measurements import as_json  # noqa: E402
+from live.profiles import PROFILES  # noqa: E402
 from live.search import Trial, bracket, highest_held  # noqa: E402
-from live.table import format_tables  # noqa: E402
+from live.table import format_tables, median_round  # noqa: E402
 from live.workload import compact, payload_of  # noqa: E402
 
 
@@ -99,6 +101,47 @@ class Accounting(unittest.TestCase):
         losses = ledger_with(missing=[1, 2, 3]).losses(2)
         self.assertEqual((losses["lost"], losses["not_arrived"]), (1, 2))
 
+    def test_a_retry_is_no_duplicate_and_latency_ends_at_the_failure(self):
+        ledger = Ledger(0, 1, 0, 1)
+        ledger.respond(0, 201)
+        ledger.arrive(0, 0.5, failed=True)
+        self.assertEqual((ledger.failed, ledger.retried), ({0}, 0))
+        ledger.arrive(0, 5.5)
+        self.assertEqual((ledger.failed, ledger.retried), (set(), 1))
+        self.assertEqual((ledger.delay(0), ledger.duplicated), (0.5, set()))
+        ledger.arrive(0, 6)
+        self.assertEqual(ledger.duplicated, {0})
+
+    def test_a_trial_fails_if_a_failed_event_is_not_retried(self):
+        self.assertFalse(Trial(100, 60, 1, 0.1, 0.1, not_retried=1).passed)
+
+    def test_random_arrivals_keep_the_rate_and_have_exponential_gaps(self):
+        ledger = PoissonLedger(0, 10_000, 1000, 500)
+        self.assertEqual([ledger.due(now) for now in (999, 1020)], [0, 10_000])
+        self.assertAlmostEqual(ledger.due(1010), 5000, delta=200)
+        long_gaps = sum(ledger.offset(i + 1) - ledger.offset(i) > 1 / 500
+                        for i in range(9999))
+        self.assertAlmostEqual(long_gaps, 10_000 / math.e, delta=200)
+        ledger.arrive(7, 1000.25 + ledger.offset(7))
+        self.assertAlmostEqual(ledger.delay(7), 0.25)
+
+
+class Receivers(unittest.TestCase):
+    def test_the_warm_up_reaches_every_tenant(self):
+        for profile in PROFILES.values():
+            self.assertEqual(len(set(map(profile.tenant_of, range(1000)))),
+                             1000)
+
+    def test_the_long_tail_has_zipf_traffic_and_an_origin_per_tenant(self):
+        profile = PROFILES["long-tail"]
+        events = Counter(map(profile.tenant_of, range(1000, 101_000)))
+        for rank in 1, 2, 10:
+            self.assertAlmostEqual(events[rank - 1] * rank, 13_359, delta=1000)
+        self.assertEqual(len(set(map(profile.port_of, range(1000)))), 1000)
+        for ranks in range(10), range(1000):
+            self.assertEqual(sum(map(profile.offers_http2, ranks)),
+                             len(ranks) / 2)
+
 
 class Harness(unittest.TestCase):
     def test_payloads_have_the_requested_size(self):
@@ -123,12 +166,34 @@ class Harness(unittest.TestCase):
         self.assertIn("| Convoy | none; 90 with p99 < 5 s | 60 | 1,000 | 2,000 "
                       "| 40 (server 30, Redis 10) |", table)
 
+    def test_ratios_compare_results_of_the_same_receiver(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for name, rate in {
+                "postrider-producer": 300, "baseline-producer": 200,
+                "postrider-producer-closing": 100, "svix-producer-closing": 25,
+            }.items():
+                Path(folder, f"{name}.json").write_text(json.dumps(dict(
+                    rate=rate, seconds=1, version="1", date="", cores=2,
+                    payload=1024, signatures_verified={})))
+            table = format_tables(Path(folder),
+                                  ["postrider", "svix", "baseline"])
+        self.assertIn("| Postrider divided by | Svix | Baseline |", table)
+        self.assertIn("| One producer, warm: events/s |  | 1.50 |", table)
+        self.assertIn("| One producer, closing: events/s | 4.00 |  |", table)
+
+    def test_the_median_round_is_reported_with_the_figures_of_all(self):
+        rounds = [dict(rate=rate) for rate in (30, 10, 20)]
+        self.assertEqual(median_round("producer", rounds),
+                         dict(rate=20, rounds=[30, 10, 20]))
+
     def test_explains_wrong_options(self):
         for options, message in {
             "--svix /none": "--svix needs --only live",
             "--only live --systems svix": "needs --svix BIN",
             "--only live --systems svix --svix /none": "/none is not an exec",
             "--only live --systems other": "takes any of postrider, svix",
+            "--only live --receivers cold": "takes any of warm, long-tail",
+            "--only live --systems baseline": "needs --baseline BIN",
             "--only live --rate 0": "takes an integer from 1",
         }.items():
             run = subprocess.run([BENCH / "compare", *options.split()],

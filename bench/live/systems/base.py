@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from ..processes import Failure, Processes
+from ..profiles import Profile
 from ..receiver import Sample
 from ..workload import compact
 
@@ -21,8 +22,9 @@ class System(ABC):
     signature_header = "webhook-signature"
     token = "bench-0123456789abcdef0123456789abcdef"
 
-    def __init__(self, binary: Path, processes: Processes) -> None:
-        self.binary, self.processes = binary, processes
+    def __init__(self, binary: Path, processes: Processes,
+                 profile: Profile) -> None:
+        self.binary, self.processes, self.profile = binary, processes, profile
         self.port = next(iter(self.servers))
 
     @staticmethod
@@ -43,6 +45,10 @@ class System(ABC):
     @abstractmethod
     def unfinished(self) -> int:
         """At least the number of events that it stores as not delivered."""
+
+    def publish_by_sql(self, number: int) -> float | None:
+        """The time just before the commit, or None if it cannot do that."""
+        return None
 
     @staticmethod
     def sign(sample: Sample, secret: str) -> str:

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 
 from .. import services
-from ..receiver import Sample, url_of
+from ..receiver import Sample
 from ..workload import EVENT_TYPE, KEY, secret_of
 from .base import System
 
@@ -54,8 +54,8 @@ class Convoy(System):
     def add_tenant(self, tenant: int, payload: object) -> bytes:
         name = f"t{tenant}"
         endpoint = self.call("POST", f"{self.project}/endpoints", {
-            "name": name, "owner_id": name, "url": url_of(tenant),
-            "secret": secret_of(tenant),
+            "name": name, "owner_id": name,
+            "url": self.profile.url_of(tenant), "secret": secret_of(tenant),
             "advanced_signatures": False})["data"]["uid"]
         self.call("POST", f"{self.project}/subscriptions",
                   {"name": name, "endpoint_id": endpoint})

@@ -4,7 +4,6 @@ from pathlib import Path
 
 from .. import services
 from ..processes import Failure
-from ..receiver import url_of
 from ..workload import EVENT_TYPE, KEY, secret_of
 from .base import System
 
@@ -47,7 +46,7 @@ class Outpost(System):
         self.call("PUT", f"/api/v1/tenants/t{tenant}", {})
         self.call("POST", f"/api/v1/tenants/t{tenant}/destinations", {
             "type": "webhook", "topics": ["*"],
-            "config": {"url": url_of(tenant)},
+            "config": {"url": self.profile.url_of(tenant)},
             "credentials": {"secret": secret_of(tenant)}})
         return self.request("/api/v1/publish", {
             "tenant_id": f"t{tenant}", "topic": EVENT_TYPE, "id": KEY,

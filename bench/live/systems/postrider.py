@@ -5,8 +5,7 @@ import time
 from contextlib import suppress
 
 from ..processes import Failure
-from ..receiver import url_of
-from ..services import POSTGRES_URL
+from ..services import POSTGRES_URL, sql
 from ..workload import EVENT_TYPE, KEY, secret_of
 from .base import System
 
@@ -38,11 +37,20 @@ class Postrider(System):
     def add_tenant(self, tenant: int, payload: object) -> bytes:
         self.call("PUT", f"/v1/tenants/t{tenant}", {})
         self.call("POST", "/v1/endpoints", {
-            "tenant": f"t{tenant}", "url": url_of(tenant),
-            "types": [EVENT_TYPE], "secret": secret_of(tenant)})
+            "tenant": f"t{tenant}", "url": self.profile.url_of(tenant),
+            "types": [EVENT_TYPE], "secret": secret_of(tenant),
+            # An ordered endpoint carries 20 events/s to this receiver,
+            # far less than the busiest tenant gets. The peers keep no order.
+            "ordering": "none" if self.profile.zipf else "fifo"})
         return self.request("/v1/events", {
             "tenant": f"t{tenant}", "type": EVENT_TYPE, "id": KEY,
             "payload": payload})
+
+    def publish_by_sql(self, number: int) -> float:
+        return float(sql(self.processes, f"""
+            select extract(epoch from clock_timestamp())
+            from postrider.publish('t{self.profile.tenant_of(number)}',
+              '{EVENT_TYPE}', '{{"id":"seq-{number:09}"}}')"""))
 
     def unfinished(self) -> int:
         count, cursor = 0, ""
@@ -52,3 +60,7 @@ class Postrider(System):
             if not page["has_more"]:
                 return count
             cursor = f"&cursor={page['next_cursor']}"
+
+
+class Baseline(Postrider):
+    """Another build, such as the latest release."""

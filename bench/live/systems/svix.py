@@ -2,7 +2,6 @@
 from pathlib import Path
 
 from .. import services
-from ..receiver import url_of
 from ..workload import EVENT_TYPE, KEY, secret_of
 from .base import System
 
@@ -35,8 +34,8 @@ class Svix(System):
 
     def add_tenant(self, tenant: int, payload: object) -> bytes:
         app = self.call("POST", "/api/v1/app", {"name": f"t{tenant}"})["id"]
-        self.call("POST", f"/api/v1/app/{app}/endpoint",
-                  {"url": url_of(tenant), "secret": secret_of(tenant)})
+        self.call("POST", f"/api/v1/app/{app}/endpoint", {
+            "url": self.profile.url_of(tenant), "secret": secret_of(tenant)})
         return self.request(f"/api/v1/app/{app}/msg?with_content=false",
                             {"eventType": EVENT_TYPE, "payload": payload},
                             f"Idempotency-Key: {KEY}")
