@@ -9,19 +9,20 @@ import sys
 import tempfile
 import time
 from argparse import Namespace
+from collections import defaultdict
+from collections.abc import Callable
 from http.client import HTTPException
 from pathlib import Path
 from subprocess import TimeoutExpired
-from typing import Any
 
 from . import usage
-from .measurements import measure
+from .measurements import in_groups, measure
 from .network import enter_namespace
 from .options import SYSTEMS, read_options
 from .processes import Failure, Processes
 from .profiles import PROFILES
 from .stage import Stage
-from .table import format_tables, median_round, result_name
+from .table import Result, format_tables, median_round, result_name
 
 STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 
@@ -39,8 +40,9 @@ def keep_logs(folder: Path, destination: Path) -> None:
         shutil.copy(log, destination / name.replace(" ", "-"))
 
 
-def run_test(name: str, test: str, receiver: str, rate: int | None,
-             options: Namespace, logs: Path) -> dict[str, Any]:
+def run_tests(name: str, tests: list[str], receiver: str, rate: int | None,
+              options: Namespace, logs: Path,
+              record: Callable[[str, str, Result], None]) -> None:
     with (tempfile.TemporaryDirectory(prefix="postrider-live-") as folder,
           Processes(Path(folder)) as processes):
         os.chmod(folder, 0o755)  # PostgreSQL may run as another user.
@@ -48,40 +50,44 @@ def run_test(name: str, test: str, receiver: str, rate: int | None,
         system = SYSTEMS[name](getattr(options, name), processes,
                                PROFILES[receiver])
         version = system.run("--version").partition("\n")[0]
-        if test != "kill":
+        if tests != ["kill"]:
             usage.wait_until_idle(usage.machine_seconds, options.wait)
         stage = Stage(system, options.payload)
-        result = measure(test, stage, rate, options.hold)
-    return {"version": version, "payload": options.payload,
-            "date": time.strftime("%F %R UTC", time.gmtime()),
-            "cores": len(os.sched_getaffinity(0)),
-            "signatures_verified": stage.receiver.verified, **result}
+        for test in tests:
+            result = measure(test, stage, rate, options.hold)
+            record(name, test, {
+                "version": version, "payload": options.payload,
+                "date": time.strftime("%F %R UTC", time.gmtime()),
+                "cores": len(os.sched_getaffinity(0)),
+                "signatures_verified": dict(stage.receiver.verified),
+                **result})
 
 
-def run_rounds(test: str, receiver: str, options: Namespace,
+def run_rounds(tests: list[str], receiver: str, options: Namespace,
                results: Path) -> bool:
     """The systems take turns, in reverse order in every other round."""
-    rounds: dict[str, list[dict[str, Any]]] = {
-        name: [] for name in options.systems}
+    rounds: dict[tuple[str, str], list[Result]] = defaultdict(list)
+
+    def record(name: str, test: str, result: Result) -> None:
+        rounds[name, test].append(result)
+        (results / f"{result_name(name, test, receiver)}.json").write_text(
+            json.dumps(median_round(test, rounds[name, test]), indent=1))
+
     good = True
-    for turn in range(1 if test == "kill" else options.rounds):
+    for turn in range(1 if tests == ["kill"] else options.rounds):
         for name in options.systems[::-1 if turn % 2 else 1]:
-            print(f"{test} test, {receiver} receiver, round {turn + 1}",
+            print(f"{', '.join(tests)}: {receiver} receiver, round {turn + 1}",
                   file=sys.stderr)
-            logs = results / result_name(name, test, receiver)
-            # A later search starts at the last one's result.
-            best = rounds[name][-1].get("best") if rounds[name] else None
+            logs = results / result_name(name, tests[0], receiver)
+            rate = options.rate
+            for search in rounds[name, "rate"]:
+                rate = search["best"]["rate"] if search["best"] else rate
             try:
-                rounds[name].append(run_test(
-                    name, test, receiver,
-                    best["rate"] if best else options.rate, options, logs))
+                run_tests(name, tests, receiver, rate, options, logs, record)
             except (Failure, OSError, HTTPException, TimeoutExpired) as error:
-                print(f"bench/compare: the {test} test of {name} failed "
+                print(f"bench/compare: a test of {name} failed "
                       f"(logs in {logs}): {error}", file=sys.stderr)
                 good = False
-                continue
-            logs.with_suffix(".json").write_text(
-                json.dumps(median_round(test, rounds[name]), indent=1))
     return good
 
 
@@ -94,8 +100,8 @@ def main() -> int:
     resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
     results = options.out / "live"
     results.mkdir(parents=True, exist_ok=True)
-    passed = [run_rounds(test, receiver, options, results) for test, receiver
-              in itertools.product(options.tests, options.receivers)]
+    passed = [run_rounds(tests, receiver, options, results) for tests, receiver
+              in itertools.product(in_groups(options.tests), options.receivers)]
     tables = format_tables(results, SYSTEMS)
     results.with_suffix(".md").write_text(tables)
     print(tables)

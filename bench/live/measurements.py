@@ -7,7 +7,6 @@ from typing import Any
 
 from . import services, usage
 from .generator import Producers
-from .ledger import Ledger
 from .processes import Failure
 from .search import Trial, bracket, highest_held
 from .stage import DRAIN_SECONDS, LOG_DELAY, MAX_BACKLOG, Stage
@@ -45,7 +44,6 @@ def measure_steady(stage: Stage, rate: int, connections: int,
                    hold: int) -> dict[str, Any]:
     # Each new database connection prepares and plans its statements first.
     stage.trial(min(hold, 3), DRAIN_SECONDS, rate, False, connections)
-    services.start_counting_commits(stage.processes)
     before = services.commits(stage.processes)
     trial = stage.trial(hold, DRAIN_SECONDS, rate, True, connections)
     if not trial.passed or trial.missing:
@@ -75,9 +73,10 @@ def measure_idle(stage: Stage, hold: int) -> dict[str, Any]:
     percent = {name: round((after[name] - before[name]) * 100 / seconds, 2)
                for name in after}
     delay = None
-    if published := stage.system.publish_by_sql(stage.next_number):
-        ledger = Ledger(stage.next_number, 1, published, 1)
-        ledger.respond(stage.next_number, 200)
+    ledger = stage.schedule(1, 1)
+    if published := stage.system.publish_by_sql(ledger.first):
+        ledger.start = published
+        ledger.respond(ledger.first, 200)
         stage.drain(ledger)
         if ledger.missing:
             raise Failure("the event published by SQL did not arrive")
@@ -118,6 +117,13 @@ def measure_kill(stage: Stage) -> dict[str, Any]:
             "unfinished": readings[-1], "arrived_after_kill": len(delayed),
             "recovery_seconds": round(max(delayed, default=0), 1),
             "waited_seconds": round(time.time() - killed_at)}
+
+
+def in_groups(tests: list[str]) -> list[list[str]]:
+    """Tests that write little share a stage, which is slow to set up."""
+    alone = [[test] for test in tests if test in ("rate", "kill")]
+    shared = [test for test in tests if [test] not in alone]
+    return alone + [shared] if shared else alone
 
 
 def measure(test: str, stage: Stage, rate: int | None,

@@ -22,14 +22,13 @@ def sql(processes: Processes, query: str) -> str:
     return processes.run(["psql", "-XAtc", query, POSTGRES_URL])
 
 
-def start_counting_commits(processes: Processes) -> None:
-    """The slot keeps the WAL in which `commits` counts."""
-    sql(processes, "create extension pg_walinspect")
-    sql(processes, "select pg_create_physical_replication_slot('bench', true)")
-
-
 def commits(processes: Processes) -> int:
-    """Only transactions that wrote something have a commit record."""
+    """A running count of the transactions that wrote something."""
+    # The slot keeps the WAL from being recycled.
+    sql(processes, """
+        select pg_create_physical_replication_slot('bench', true)
+        where not exists (select from pg_replication_slots);
+        create extension if not exists pg_walinspect""")
     return int(sql(processes, """
         select sum(count) from pg_replication_slots,
           pg_get_wal_stats(restart_lsn, pg_current_wal_flush_lsn(), true)

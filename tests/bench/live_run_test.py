@@ -16,7 +16,7 @@ from live.receiver import find_nginx  # noqa: E402
 
 class Run(unittest.TestCase):
     def compare(self, options):
-        """Returns the tables, and the results by name."""
+        """Returns the results by name."""
         with tempfile.TemporaryDirectory() as out:
             run = subprocess.run(
                 [BENCH / "compare", "--only", "live", "--wait", "0", "--hold",
@@ -25,11 +25,11 @@ class Run(unittest.TestCase):
             if "cannot create a network namespace" in run.stderr:
                 self.skipTest(run.stderr)
             self.assertEqual(run.returncode, 0, run.stderr)
-            return run.stdout, {file.stem: json.loads(file.read_text())
-                                for file in Path(out).glob("live/*.json")}
+            return {file.stem: json.loads(file.read_text())
+                    for file in Path(out).glob("live/*.json")}
 
     def test_the_long_tail_fails_two_percent_and_sees_them_retried(self):
-        _, results = self.compare(
+        results = self.compare(
             "--tests steady --rate 100 --receivers long-tail")
         result = results["postrider-steady-long-tail"]
         self.assertEqual((result["retried"], result["not_retried"]), (2, 0))
@@ -38,17 +38,17 @@ class Run(unittest.TestCase):
         self.assertGreater(result["commits_per_event"], 0)
 
     def test_the_closing_receiver_needs_a_handshake_for_each_event(self):
-        _, results = self.compare("--tests light --receivers closing")
-        result = results["postrider-light-closing"]
+        results = self.compare("--tests light,producer,idle --receivers closing"
+                               f" --systems baseline --baseline {BINARY}")
+        result = results["baseline-light-closing"]
         self.assertGreaterEqual(result["handshakes_per_event"], 0.9)
         self.assertGreater(result["resumed_share"], 0.5)
         self.assertEqual(set(result["signatures_verified"]), {"HTTP/1.1"})
-
-    def test_an_idle_baseline_delivers_an_event_published_by_sql(self):
-        tables, results = self.compare(
-            f"--tests idle --systems baseline --baseline {BINARY}")
-        self.assertGreater(results["baseline-idle"]["sql_event"], -0.001)
-        self.assertRegex(tables, r"\| Baseline \| [\d.]+ \(.*PostgreSQL")
+        # These share the run, because creating the tenants takes most of it.
+        self.assertGreater(results["baseline-producer-closing"]["rate"], 0)
+        idle = results["baseline-idle-closing"]
+        self.assertIn("PostgreSQL", idle["cpu_percent"])
+        self.assertGreater(idle["sql_event"], -0.001)
 
 
 if __name__ == "__main__":

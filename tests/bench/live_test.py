@@ -12,7 +12,7 @@ BENCH = Path(__file__).resolve().parents[2] / "bench"
 sys.path.insert(0, str(BENCH))
 from live.generator import is_complete  # noqa: E402
 from live.ledger import Ledger, PoissonLedger  # noqa: E402
-from live.measurements import as_json  # noqa: E402
+from live.measurements import as_json, in_groups  # noqa: E402
 from live.profiles import PROFILES  # noqa: E402
 from live.search import Trial, bracket, highest_held  # noqa: E402
 from live.table import format_tables, median_round  # noqa: E402
@@ -185,6 +185,11 @@ class Harness(unittest.TestCase):
         rounds = [dict(rate=rate) for rate in (30, 10, 20)]
         self.assertEqual(median_round("producer", rounds),
                          dict(rate=20, rounds=[30, 10, 20]))
+
+    def test_only_the_tests_at_ordinary_rates_share_a_stage(self):
+        self.assertEqual(in_groups(["rate", "kill"]), [["rate"], ["kill"]])
+        self.assertEqual(in_groups(["idle", "rate", "light"]),
+                         [["rate"], ["idle", "light"]])
 
     def test_explains_wrong_options(self):
         for options, message in {
