@@ -188,8 +188,8 @@ class Harness(unittest.TestCase):
 
     def test_only_the_tests_at_ordinary_rates_share_a_stage(self):
         self.assertEqual(in_groups(["rate", "kill"]), [["rate"], ["kill"]])
-        self.assertEqual(in_groups(["idle", "rate", "light"]),
-                         [["rate"], ["idle", "light"]])
+        self.assertEqual(in_groups(["idle", "kill", "rate", "light"]),
+                         [["kill"], ["rate"], ["idle", "light"]])
 
     def test_explains_wrong_options(self):
         for options, message in {
