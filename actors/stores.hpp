@@ -15,6 +15,10 @@
 #include <memory>
 #include <string>
 
+namespace postrider::store {
+class route_cache;
+}
+
 namespace postrider::actors {
 
 class question_inbox;
@@ -52,8 +56,9 @@ settle_store_actor spawn_settle_store(caf::actor_system& system,
                                       store_options options);
 lease_store_actor spawn_lease_store(caf::actor_system& system,
                                     store_options options);
-ingest_store_actor spawn_ingest_store(caf::actor_system& system,
-                                      store_options options);
+ingest_store_actor
+spawn_ingest_store(caf::actor_system& system, store_options options,
+                   std::shared_ptr<store::route_cache> routes);
 query_store_actor spawn_query_store(caf::actor_system& system,
                                     store_options options,
                                     std::shared_ptr<question_inbox> inbox);

@@ -216,9 +216,11 @@ struct ingest_store_state {
 
 ingest_store_actor::behavior_type
 ingest_store(metered_pointer<ingest_store_actor, ingest_store_state> self,
-             store_options options) {
+             store_options options,
+             std::shared_ptr<store::route_cache> routes) {
   auto& st = self->state;
-  st.ingester = std::make_unique<store::ingester>(options.database);
+  st.ingester =
+      std::make_unique<store::ingester>(options.database, std::move(routes));
   st.work_until_timeout =
       options.database.statement_timeout / std::chrono::microseconds{8};
   st.counters = options.counters;
@@ -233,9 +235,11 @@ ingest_store(metered_pointer<ingest_store_actor, ingest_store_state> self,
 
 } // namespace
 
-ingest_store_actor spawn_ingest_store(caf::actor_system& system,
-                                      store_options options) {
-  return system.spawn<caf::detached>(ingest_store, std::move(options));
+ingest_store_actor
+spawn_ingest_store(caf::actor_system& system, store_options options,
+                   std::shared_ptr<store::route_cache> routes) {
+  return system.spawn<caf::detached>(ingest_store, std::move(options),
+                                     std::move(routes));
 }
 
 } // namespace postrider::actors

@@ -13,6 +13,7 @@
 #include "actors/workers/http_worker.hpp"
 #include "core/supervision/restarts.hpp"
 #include "store/connection_pool.hpp"
+#include "store/ingest/route_cache.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>
@@ -157,13 +158,16 @@ struct root_state {
     auto ingest = store.pooled_in(store::connection_pool::make(1));
     ingest.database.statement_timeout = options.ingester.patience;
     spawn_bell();
+    const auto routes = std::make_shared<store::route_cache>();
+    const auto spawn_store = [&] {
+      return watch(spawn_ingest_store(system, ingest, routes), part::service);
+    };
     for (std::size_t i = 0; i < options.ingest_connections; ++i)
-      stores.push_back(
-          watch(spawn_ingest_store(system, ingest), part::service));
+      stores.push_back(spawn_store());
     auto how = options.ingester;
     how.own_thread = true;
     if (!stores.empty())
-      how.reserve = watch(spawn_ingest_store(system, ingest), part::service);
+      how.reserve = spawn_store();
     ingester = watch(spawn_ingester(system, std::move(how), std::move(stores)),
                      part::service);
     std::vector<query_store_actor> queries;

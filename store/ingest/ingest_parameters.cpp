@@ -77,12 +77,13 @@ pg::params ingest_parameters(std::span<const new_event> batch, bool tell) {
   out.add(std::move(kinds)).add(payloads_of(batch));
   out.add(column(&new_event::key));
   out.add(column(&new_event::fingerprint, type::bytea));
-  out.add(column(&new_event::content_type)).add(std::move(headers));
-  out.add(column(&new_event::ordering_key));
-  out.add(column(&new_event::correlation_id));
-  out.add(column(&new_event::producer));
-  out.add(column(&new_event::schema_version));
-  out.add(column(&new_event::traceparent)).add(std::move(occurred));
+  add_rare(out, batch, &new_event::content_type, column);
+  out.add(std::move(headers));
+  for (const auto field : {&new_event::ordering_key, &new_event::correlation_id,
+                           &new_event::producer, &new_event::schema_version,
+                           &new_event::traceparent})
+    add_rare(out, batch, field, column);
+  out.add(std::move(occurred));
   add_rare(out.boolean(tell), batch, &new_event::original_type, column);
   return out;
 }

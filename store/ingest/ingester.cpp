@@ -3,6 +3,7 @@
 #include "store/citus/workers.hpp"
 #include "store/error.hpp"
 #include "store/history/history_watch.hpp"
+#include "store/ingest/batch_routes.hpp"
 #include "store/ingest/ingest_parameters.hpp"
 #include "store/pg/pg.hpp"
 
@@ -26,7 +27,11 @@ constexpr pg::statement ingest_batch{"ingest", POSTRIDER_INGESTED R"(
          $11::text[], $12::text[], $13::text[], $14::timestamptz[],
          $15::bool, $16::text[], $17::timestamptz[], $18::timestamptz[],
          $19::text[], $20::bool[], payload_lifetimes => $21::int4[],
-         max_work => nullif($22::int8, 0)::int4)
+         max_work => nullif($22::int8, 0)::int4
+         /*plain*/, routes => postrider.complete_routes(
+           $1, $2, $16, nullif($22, 0)::int4 + 1, $23::int8, $24::int4[],
+           $25::int4[], $26::text[], $27::int4[], $28::int8[], $29::int2[],
+           $30::text[], $31::interval[], $32::text[]) /*end*/)
        order by ordinal)"};
 
 // The lighter function for a lone event without delivery options.
@@ -44,7 +49,11 @@ constexpr pg::statement ingest_rows{"ingest_rows", POSTRIDER_INGESTED R"(
          $6::bytea[], $7::text[], $8::jsonb[], $9::text[], $10::text[],
          $11::text[], $12::text[], $13::text[], $14::timestamptz[],
          $15::bool, $16::text[], $17::bool,
-         max_work => nullif($18::int8, 0)::int4)
+         max_work => nullif($18::int8, 0)::int4
+         /*plain*/, routes => postrider.complete_routes(
+           $1, $2, $16, nullif($18, 0)::int4 + 1, $19::int8, $20::int4[],
+           $21::int4[], $22::text[], $23::int4[], $24::int8[], $25::int2[],
+           $26::text[], $27::interval[], $28::text[]) /*end*/)
        order by ordinal)"};
 
 #undef POSTRIDER_INGESTED
@@ -52,8 +61,12 @@ constexpr pg::statement ingest_rows{"ingest_rows", POSTRIDER_INGESTED R"(
 constexpr int made_column = 3;
 constexpr int version_column = 4;
 
+bool has_chosen_endpoints(const new_event& event) {
+  return !event.endpoint_ids.empty();
+}
+
 bool has_delivery_options(const new_event& event) {
-  return event.deliver_at || event.expires_at || !event.endpoint_ids.empty()
+  return event.deliver_at || event.expires_at || has_chosen_endpoints(event)
          || event.immediate || event.payload_lifetime;
 }
 
@@ -112,17 +125,17 @@ where current_setting('synchronous_standby_names') <> '')"};
 
 class ingester::impl {
 public:
-  explicit impl(database where)
+  impl(database where, std::shared_ptr<route_cache> routes)
       : link_{std::move(where), {.application_name = "postrider ingest"}},
-        workers_{link_, {.application_name = "postrider ingest"}} {}
+        workers_{link_, {.application_name = "postrider ingest"}},
+        routes_{std::move(routes)} {}
 
   ingested ingest(std::span<const new_event> batch, bool tell,
                   std::int64_t max_work) {
     if (batch.empty())
       return {};
-    // On Citus a commit can return before every worker shows its rows.
     const bool distributed = link_.distributed();
-    const auto rows = write(batch, tell && !distributed, max_work);
+    const auto rows = write(batch, tell, max_work, distributed);
     if (rows.size() != static_cast<int>(batch.size()))
       throw error{
           error::kind::broken,
@@ -141,7 +154,12 @@ public:
       if (result.what == ingest_result::status::not_one_receiver
           && rows.bytes(row, 0) == "unknown_endpoint")
         result.unknown_endpoint = std::exchange(result.deliveries, 0);
+      if (result.what == ingest_result::status::unknown_tenant)
+        routes_->forget(batch[static_cast<std::size_t>(row)].tenant);
     }
+    if (!distributed)
+      routes_->note_version(rows.int8(0, version_column),
+                            std::chrono::steady_clock::now());
     if (rows.bytes(0, 0) == "too_costly")
       for (auto& result : out)
         all.excess_work.push_back(std::exchange(result.deliveries, 0));
@@ -166,33 +184,40 @@ public:
 
 private:
   pg::rows write(std::span<const new_event> batch, bool tell,
-                 std::int64_t max_work) {
-    auto given = ingest_parameters(batch, tell);
-    if (const auto rule = batch.front().rule; rule != batch_rule::independent)
-      return run_batch(
-          ingest_rows,
-          given.boolean(rule == batch_rule::strict).int8(max_work));
-    const bool has_options = std::ranges::any_of(batch, has_delivery_options);
-    if (batch.size() == 1 && !has_options && max_work == 0)
+                 std::int64_t max_work, bool distributed) {
+    // On Citus a commit can return before every worker shows its rows.
+    auto given = ingest_parameters(batch, tell && !distributed);
+    const auto rule = batch.front().rule;
+    const bool are_rows = rule != batch_rule::independent;
+    const bool has_options =
+        !are_rows && std::ranges::any_of(batch, has_delivery_options);
+    if (are_rows)
+      given.boolean(rule == batch_rule::strict);
+    else if (batch.size() == 1 && !has_options && max_work == 0)
       return link_.run(ingest_one, given);
-    add_delivery_options(given, batch);
+    else
+      add_delivery_options(given, batch);
     given.int8(max_work);
-    // Citus workers have no endpoints and no scheduled deliveries.
-    return has_options ? link_.run(ingest_batch, given)
-                       : run_batch(ingest_batch, given);
-  }
 
-  pg::rows run_batch(const pg::statement& what, const pg::params& given) {
-    return link_.distributed() ? workers_.run(what, given)
-                               : link_.run(what, given);
+    const auto& what = are_rows ? ingest_rows : ingest_batch;
+    // Citus workers have no endpoints and no scheduled deliveries. Checking
+    // cached routes would need the coordinator, as routing does.
+    if (distributed)
+      return has_options ? link_.run(what, given) : workers_.run(what, given);
+    if (std::ranges::any_of(batch, has_chosen_endpoints))
+      add_no_routes(given);
+    else
+      add_cached_routes(given, batch, *routes_, link_);
+    return link_.run(what, given);
   }
 
   pg::connection link_;
   citus::workers workers_;
+  std::shared_ptr<route_cache> routes_;
 };
 
-ingester::ingester(database where)
-    : impl_{std::make_unique<impl>(std::move(where))} {}
+ingester::ingester(database where, std::shared_ptr<route_cache> routes)
+    : impl_{std::make_unique<impl>(std::move(where), std::move(routes))} {}
 ingester::~ingester() = default;
 
 std::vector<ingest_result> ingester::ingest(std::span<const new_event> batch) {

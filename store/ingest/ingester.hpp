@@ -3,6 +3,7 @@
 #include "core/model.hpp"
 #include "core/ordering/handover.hpp"
 #include "store/database.hpp"
+#include "store/ingest/route_cache.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -31,7 +32,8 @@ struct ingested {
 /// thread-safe. After a throw the next call connects again.
 class ingester {
 public:
-  explicit ingester(database where);
+  explicit ingester(database where, std::shared_ptr<route_cache> routes =
+                                        std::make_shared<route_cache>());
   ~ingester();
 
   std::vector<ingest_result> ingest(std::span<const new_event> batch);

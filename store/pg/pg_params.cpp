@@ -109,6 +109,11 @@ array& array::micros(std::int64_t value) {
   return integer(value - epoch_offset);
 }
 
+array& array::interval(std::int64_t microseconds) {
+  // Days and months follow.
+  return bytes(encoded(microseconds) + encoded(std::int64_t{0}));
+}
+
 array& array::null() {
   append(out_, std::int32_t{-1});
   nulls_ = true;

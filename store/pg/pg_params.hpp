@@ -21,6 +21,7 @@ enum class type : std::uint32_t {
   text = 25,
   tid = 27,
   timestamptz = 1184,
+  interval = 1186,
   uuid = 2950,
   jsonb = 3802,
 };
@@ -47,6 +48,7 @@ public:
   array& json(std::string_view value);
   /// Microseconds since 1970.
   array& micros(std::int64_t value);
+  array& interval(std::int64_t microseconds);
   array& null();
 
   std::int32_t size() const noexcept { return size_; }

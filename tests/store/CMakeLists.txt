@@ -5,6 +5,7 @@ postrider_test(store_test UNITE LABEL pg
     ingest/publish_test.cpp ingest/publish_refusal_test.cpp ingest/publish_schema_test.cpp ingest/publish_key_test.cpp
     ingest/publish_batch_test.cpp ingest/producer_role_test.cpp
     ingest/ingest_told_test.cpp ingest/ingester_test.cpp delivery_status_test.cpp
+    ingest/cached_routes_test.cpp ingest/route_cache_test.cpp
     upgrade_test.cpp
   LIBRARIES postrider_store postrider_test_postgres
     PkgConfig::PQXX PkgConfig::PQ)

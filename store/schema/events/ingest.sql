@@ -1,7 +1,9 @@
 -- Publishes a batch, for nodes and SQL producers alike. Each array has an element
 -- for each event, or is null. The caller has checked their form.
 --
--- It routes, then writes. A caller that passes `routes` skips the first step.
+-- It routes, then writes. A caller that passes `routes` skips the first step. If
+-- they have no `leaders`, each event must have its own routes, in the events'
+-- order, all with an endpoint and none with a predicate.
 -- An event's `endpoint_ids` are ids or uids, separated by commas.
 --
 -- ../README.md describes the statuses. With `tell`, the first row's `made` lists
@@ -40,15 +42,16 @@ declare
   before xid8 := pg_current_xact_id();
   n int := coalesce(cardinality(types), 0);
   moment timestamptz := clock_timestamp();
-  millis text := lpad(to_hex(floor(extract(epoch from moment) * 1000)::bigint),
-                      12, '0');
+  -- The first half of an event id, with the UUID's version.
+  id_head bigint := (floor(extract(epoch from moment) * 1000)::bigint << 16) + 28672;
   seed bytea := uuid_send(gen_random_uuid());
+  noise bytea := ''; -- 8 random bytes for each event
   -- By event.
   leaders int[];
   first_routes int[];
   last_routes int[];
   chosen text[];
-  verdicts text[];
+  verdicts text[]; -- null if it is accepted
   ids uuid[];
   counts int[];
   first_deliveries bigint[];
@@ -73,7 +76,6 @@ declare
   total int := 0;
 
   published_at timestamptz;
-  next_route int := 1;
   next_skipped int;
   lo int;
   hi int;
@@ -90,6 +92,7 @@ declare
   slow_tenants text[] := '{}'; -- their filters are deferred
   late record;
   deferred int[];
+  claimed uuid[];
   losers int[];
   told bigint[];
   /*citus: drawn bigint[];
@@ -104,11 +107,8 @@ begin
   if to_regclass(to_char(moment at time zone 'UTC', '"event_"YYYYMMDD')) is null then
     perform make_partition('event', (moment at time zone 'UTC')::date);
   end if;
-  if to_regclass(to_char(now() at time zone 'UTC', '"attempt_"YYYYMMDD')) is null then
-    perform make_partition('attempt', utc_day());
-  end if;
 
-  if routes.leaders is null then
+  if routes.filtered is null then
     routes := route_events(tenants, types, original_types, endpoint_ids,
                            max_work + 1);
   elsif cardinality(routes.leaders) <> n or endpoint_ids is not null then
@@ -124,6 +124,11 @@ begin
   intakes := routes.intakes;
   predicates := routes.predicates;
   published_at := coalesce(routes.published_at, now());
+  if 'cancelled' = any (intakes) then
+    if to_regclass(partition_name('attempt', utc_day())) is null then
+      perform make_partition('attempt', utc_day());
+    end if;
+  end if;
 
   if num_nonnulls(deliver_ats, expires_ats, routes.chosen, immediates) > 0 then
     chosen := routes.chosen;
@@ -139,27 +144,39 @@ begin
     end loop;
   end if;
 
-  -- Spares a hopeless batch the loop below.
-  if max_work < cardinality(owners)::bigint * n and cardinality(owners) > n
-     and not routes.filtered then
-    select sum(size) > max_work into is_too_costly
-    from (select sum(is_route) * sum(1 - is_route) as size
-          from (select unnest(owners), 1 union all select unnest(leaders), 0)
-            as both_kinds(leader, is_route)
-          group by leader) as by_leader;
+  if leaders is null and (verdicts is not null or 'command' = any (kinds)) then
+    leaders := array(select generate_series(1, n));
+  end if;
+  if leaders is null then
+    -- No event is refused, and each route is a delivery.
+    total := cardinality(owners);
+    event_of := owners;
+    states := intakes;
+    counts := array_fill(0, array[n]);
+    for r in 1 .. total loop
+      route_of[r] := r;
+      counts[owners[r]] := counts[owners[r]] + 1;
+    end loop;
+  else
+    -- Spares a hopeless batch the loop below.
+    if max_work < cardinality(owners)::bigint * n and cardinality(owners) > n
+       and not routes.filtered then
+      select sum(size) > max_work into is_too_costly
+      from (select sum(is_route) * sum(1 - is_route) as size
+            from (select unnest(owners), 1 union all select unnest(leaders), 0)
+              as both_kinds(leader, is_route)
+            group by leader) as by_leader;
+    end if;
+    for r in 1 .. coalesce(cardinality(owners), 0) loop
+      first_routes[owners[r]] := coalesce(first_routes[owners[r]], r);
+      last_routes[owners[r]] := r;
+    end loop;
   end if;
 
-  for i in 1 .. n loop
+  for i in 1 .. coalesce(cardinality(leaders), 0) loop
     exit when total + filter_work > max_work or is_too_costly;
-    if leaders[i] = i then
-      first_routes[i] := next_route;
-      while owners[next_route] = i loop
-        next_route := next_route + 1;
-      end loop;
-      last_routes[i] := next_route - 1;
-    end if;
-    lo := first_routes[leaders[i]];
-    hi := last_routes[leaders[i]];
+    lo := coalesce(first_routes[leaders[i]], 1);
+    hi := coalesce(last_routes[leaders[i]], 0);
     if lo = hi and endpoints[lo] is null or verdicts[i] = 'older_node' then
       verdicts[i] := coalesce(verdicts[i], 'unknown_tenant');
       counts[i] := 0;
@@ -208,10 +225,6 @@ begin
       counts[i] := coalesce(routes.unknown[i], counts[i]);
       continue;
     end if;
-    verdicts[i] := 'accepted';
-    ids[i] := (millis || '7' || substr(to_hex(4096 + (i & 4095)), 2) || '8'
-               || substr(encode(sha256(seed || int4send(i)), 'hex'), 1, 15)
-              )::uuid;
     next_skipped := 1; -- `skipped` is in the order of the routes
     for r in lo .. hi loop
       if endpoints[r] = skipped[next_skipped] then
@@ -221,12 +234,6 @@ begin
         event_of[total] := i;
         route_of[total] := r;
         states[total] := intakes[r];
-        if key_sources[r] = 'event' then
-          streams[total] := hashtextextended(ordering_keys[i], 0);
-        elsif key_sources[r] is not null then
-          streams[total] := stream_of(key_sources[r], ordering_keys[i],
-                                      headers[i], payloads[i]);
-        end if;
       end if;
     end loop;
     if first_unchecked is not null then
@@ -245,12 +252,33 @@ begin
     end loop;
     return query
       select o, 'too_costly', null::uuid,
-             coalesce(counts[leaders[o]], 0) + coalesce(filter_works[o], 0),
+             coalesce(counts[coalesce(leaders[o], o)], 0) + coalesce(filter_works[o], 0),
              null::bigint[]
       from generate_series(1, n) as o;
     return;
   end if;
 
+  if num_nonnulls(variadic key_sources) > 0 then
+    for d in 1 .. total loop
+      i := event_of[d];
+      if key_sources[route_of[d]] = 'event' then
+        streams[d] := hashtextextended(ordering_keys[i], 0);
+      elsif key_sources[route_of[d]] is not null then
+        streams[d] := stream_of(key_sources[route_of[d]], ordering_keys[i],
+                                headers[i], payloads[i]);
+      end if;
+    end loop;
+  end if;
+
+  for i in 1 .. n by 8 loop
+    noise := noise || sha512(seed || int4send(i));
+  end loop;
+  for i in 1 .. n loop
+    continue when verdicts[i] is not null;
+    ids[i] := encode(int8send(id_head + (i & 4095)) -- then the variant's two bits
+                     || set_bit(set_bit(substr(noise, 8 * i - 7, 8), 7, 1), 6, 0),
+                     'hex')::uuid;
+  end loop;
   /*citus: ids := ids_on_one_shard(ids); */
 
   if num_nonnulls(variadic keys) > 0 then
@@ -270,17 +298,19 @@ begin
       order by 1, 2, o
       /*plain*/ on conflict do nothing returning event /*end*/
       /*citus: ) as claimed(t, k, e, f) */)
-    select nullif(array(
-      select o from (select generate_series(1, n)) as given(o)
-      where keys[o] is not null
-        and (ids[o] is null or ids[o] not in (select event from keyed))), '{}')
-    into losers;
-    foreach i in array coalesce(losers, '{}') loop
-      if ids[i] is not null then
-        verdicts[i] := 'repeat';
-        ids[i] := null;
-      end if;
-    end loop;
+    select array(select event from keyed) into claimed;
+    if cardinality(claimed) < num_nonnulls(variadic keys) then
+      losers := nullif(array(
+        select o from (select generate_series(1, n)) as given(o)
+        where keys[o] is not null
+          and (ids[o] is null or ids[o] not in (select unnest(claimed)))), '{}');
+      foreach i in array coalesce(losers, '{}') loop
+        if ids[i] is not null then
+          verdicts[i] := 'repeat';
+          ids[i] := null;
+        end if;
+      end loop;
+    end if;
   end if;
 
   -- Ids drawn before a wait for this lock would commit far behind the cursor.
@@ -417,7 +447,8 @@ begin
 
   if losers is null then
     return query
-      select o, verdicts[o], ids[o], counts[o], case o when 1 then told end
+      select o, coalesce(verdicts[o], 'accepted'), ids[o], counts[o],
+             case o when 1 then told end
       from (select generate_series(1, n)) as given(o);
     return;
   end if;
@@ -430,7 +461,7 @@ begin
            case when winner.event is null and verdicts[o] = 'repeat'
                 -- The key was purged between the two statements.
                 then run_again()
-                when winner.event is null then verdicts[o]
+                when winner.event is null then coalesce(verdicts[o], 'accepted')
                 when winner.fingerprint
                      = coalesce(fingerprints[o],
                                 fingerprint(types[o], kinds[o],
@@ -509,6 +540,9 @@ begin
       -- Rolls this block back; the next pass ends at the rejected row.
       n := rejected;
       routes.leaders := (routes.leaders)[:n];
+      if routes.leaders is null then
+        routes := null;
+      end if;
       raise sqlstate 'PR900';
     exception when sqlstate 'PR900' then
       null;

@@ -5,8 +5,8 @@ create type postrider.batch_route as (
   leaders        int[],  -- itself, or an earlier event with the same routes
   chosen         text[], -- as `event.chosen_endpoints`; empty if one is unknown
   unknown        int[],  -- the place of that one in its `endpoint_ids`, from 1
-  -- By route, in the order of leaders and endpoints. An unknown tenant has one
-  -- route without an endpoint.
+  -- By route. Those of a leader are adjacent, in the order of their endpoints. An
+  -- unknown tenant has one route without an endpoint.
   owners         int[],  -- the leader
   endpoints      bigint[],
   partitions     smallint[],

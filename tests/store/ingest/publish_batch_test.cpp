@@ -75,16 +75,17 @@ TEST_F(PublishBatch, TakesAnEmptyBatch) {
 // So that the index on them is written at its end. What is random in them
 // tells a guess of a delivery's public id.
 TEST_F(PublishBatch, MakesEventIdsThatRiseAndCannotBeGuessed) {
-  const auto made = db.one(
-      "with p as (select ordinal, event::text as e from "
-      "postrider.publish_batch(array_fill('t'::text, array[1000]), "
-      "array_fill('a'::text, array[1000]), "
-      "array_fill('{}'::bytea, array[1000]))), "
-      "q as (select *, lag(e) over (order by ordinal) as before from p) "
-      "select count(*) filter (where e <= before) || ' ' "
-      "|| count(*) filter (where substr(e, 15, 1) <> '7' "
-      "or substr(e, 20, 1) <> '8') || ' ' || count(distinct right(e, 16)) "
-      "from q");
+  const auto made =
+      db.one("with p as (select ordinal, event::text as e from "
+             "postrider.publish_batch(array_fill('t'::text, array[1000]), "
+             "array_fill('a'::text, array[1000]), "
+             "array_fill('{}'::bytea, array[1000]))), "
+             "q as (select *, lag(e) over (order by ordinal) as before from p) "
+             "select count(*) filter (where e <= before) || ' ' "
+             "|| count(*) filter (where substr(e, 15, 1) <> '7' "
+             "or substr(e, 20, 1) !~ '[89ab]') || ' ' "
+             "|| count(distinct right(e, 16)) "
+             "from q");
   EXPECT_EQ(made, "0 0 1000");
 }
 
