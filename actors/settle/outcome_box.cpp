@@ -17,6 +17,14 @@ bool is_only_held(const store::settlement& of) {
   return of.state == delivery_state::held && !of.sent;
 }
 
+/// Nothing that is due soon depends on its being written.
+bool can_wait(const store::settlement& of) {
+  return of.then == store::settlement::step::none
+         && (of.state == delivery_state::succeeded
+             || (of.state == delivery_state::retrying
+                 && of.wait >= std::chrono::seconds{1}));
+}
+
 } // namespace
 
 outcome_box::settled outcome_box::in_short(const store::settlement& of) {
@@ -26,8 +34,7 @@ outcome_box::settled outcome_box::in_short(const store::settlement& of) {
 std::optional<settler_actor> outcome_box::put(store::settlement one) {
   const std::lock_guard lock{mutex_};
   holds_up_reads_ |= ++by_endpoint_[one.endpoint] >= one.prefetch_mark;
-  only_successes_ &= one.state == delivery_state::succeeded && one.attempts == 0
-                     && one.then == store::settlement::step::none;
+  all_can_wait_ &= can_wait(one);
   waiting_.push_back(std::move(one));
   ++came_;
   if (!settler_ || waiting_.size() < enough_ || std::exchange(told_, true))
@@ -45,7 +52,7 @@ std::shared_ptr<const settlement_list> outcome_box::take(std::size_t most) {
   waiting_.erase(waiting_.begin(), end);
   by_endpoint_.clear();
   holds_up_reads_ = holds_up_reads_ && !waiting_.empty();
-  only_successes_ |= waiting_.empty();
+  all_can_wait_ |= waiting_.empty();
   return taken_;
 }
 
@@ -167,9 +174,9 @@ bool outcome_box::holds_up_reads() const {
   return holds_up_reads_;
 }
 
-bool outcome_box::has_only_successes() const {
+bool outcome_box::all_can_wait() const {
   const std::lock_guard lock{mutex_};
-  return only_successes_;
+  return all_can_wait_;
 }
 
 std::unordered_map<std::int64_t, int>

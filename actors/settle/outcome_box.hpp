@@ -43,9 +43,9 @@ public:
   void heard(std::size_t enough = 1);
   /// Whether an endpoint has so many waiting that no more can be read for it.
   bool holds_up_reads() const;
-  /// Whether all that wait succeeded at the first attempt and release no other
-  /// delivery.
-  bool has_only_successes() const;
+  /// Whether all that wait are successes or distant retries, and release no
+  /// other delivery.
+  bool all_can_wait() const;
 
   /// The deliveries of a partition whose outcomes are still to be written, or
   /// were written a moment ago, and the attempts that their rows had before:
@@ -103,7 +103,7 @@ private:
   /// Outcomes by endpoint since a batch was last taken.
   std::unordered_map<std::int64_t, std::size_t> by_endpoint_;
   bool holds_up_reads_ = false;
-  bool only_successes_ = true;
+  bool all_can_wait_ = true;
   std::multimap<std::uint64_t, partition_actor> draining_; ///< by what came
 };
 

@@ -48,7 +48,7 @@ struct settler_state {
 
   /// Under light traffic each outcome would otherwise get its own commit.
   nanoseconds first_wait() {
-    if (options.delay == 0ms || is_awaited() || !box().has_only_successes())
+    if (options.delay == 0ms || is_awaited() || !box().all_can_wait())
       return options.delay;
     return std::max<nanoseconds>(options.delay,
                                  paced_until - self->clock().now());
@@ -253,7 +253,7 @@ struct settler_state {
   std::optional<std::int64_t> probe; ///< the rejected delivery being retried
   std::optional<time_point> since;   ///< the next batch began to wait
   std::optional<time_point> timer;   ///< when the pending tick is due
-  time_point paced_until{};          ///< successes alone wait until then
+  time_point paced_until{}; ///< outcomes that can wait do so until then
   bool probe_scheduled = false;
   bool resting = false; ///< after a failure, until the tick
 };

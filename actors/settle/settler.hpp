@@ -20,7 +20,7 @@ struct settler_options {
   /// … or when the first of them has waited this long.
   std::chrono::milliseconds delay{3};
   /// Under load the wait grows up to this, by a millisecond for each outcome.
-  /// Under lighter traffic, it is the interval between batches of successes.
+  /// Under lighter traffic, it is the interval between batches that can wait.
   std::chrono::milliseconds busy_delay{0};
   /// Between tries while the database is away.
   std::chrono::milliseconds first_pause{50};

@@ -189,8 +189,9 @@ TEST_F(BusySettler, CutsTheIntervalShortForWhatOthersDependOn) {
   for (auto& one : urgent)
     one.prefetch_mark = 20;
   urgent[0].state = delivery_state::retrying;
+  urgent[0].wait = 999ms;
   urgent[1].then = store::settlement::step::advance;
-  urgent[2].attempts = 1;
+  urgent[2].state = delivery_state::failed;
   urgent[3].prefetch_mark = 1;
   finish(1);
   pass(3ms);
@@ -200,6 +201,20 @@ TEST_F(BusySettler, CutsTheIntervalShortForWhatOthersDependOn) {
     ASSERT_EQ(box_->waiting(), 1u);
     tell(box_->put(one).value(), atom::settle_v);
     EXPECT_EQ(wait_at_rate(0), 3);
+  }
+}
+
+TEST_F(BusySettler, KeepsTheIntervalForDistantRetriesAndTheirSuccesses) {
+  std::vector<store::settlement> outcomes(2);
+  outcomes[0].state = delivery_state::retrying;
+  outcomes[0].wait = 5s;
+  outcomes[1].attempts = 1;
+  finish(1);
+  pass(3ms);
+  for (auto& one : outcomes) {
+    one.prefetch_mark = 20;
+    tell(box_->put(one).value(), atom::settle_v);
+    EXPECT_EQ(wait_at_rate(0), 40);
   }
 }
 
