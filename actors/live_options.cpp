@@ -43,6 +43,7 @@ void apply_live(const live_options& from, settler_options& to) {
 
 void apply_live(const live_options& from, ingester_options& to) {
   to.most = from.ingest_batch;
+  to.commit_interval = from.commit_interval;
 }
 
 void apply_live(const live_options& from, root_options& to) {

@@ -266,6 +266,10 @@ std::vector<key> keys_of(config& c) {
        count_field{&c.ingest.connections, 1, 64}},
       {"ingest", "batch_max", "Maximum events per commit.",
        count_field{&c.ingest.batch_max, 1, 10'000}, live},
+      {"ingest", "commit_interval",
+       "Under steady traffic, events wait up to this long to share a commit,\n"
+       "unless that slows their producers. 0s: they never wait for this.",
+       duration_field{&c.ingest.commit_interval, 0ms, 100ms}, live},
       {"ingest", "timeout",
        "Timeout for committing new events. On expiry the commit is cancelled "
        "and\n"

@@ -117,6 +117,7 @@ actors::live_options live_options(const config::config& from) {
   out.tenant_max_in_flight = static_cast<int>(from.limits.tenant_max_in_flight);
   out.tenant_rate = from.limits.tenant_rate;
   out.ingest_batch = from.ingest.batch_max;
+  out.commit_interval = from.ingest.commit_interval;
   out.ingest_queue = from.api.queue_limit;
   out.query_queue = from.storage.query_queue;
   out.retention = retention_of(from.retention);

@@ -4,6 +4,7 @@
 #include "actors/supervision/metered.hpp"
 #include "actors/supervision/request_watch.hpp"
 #include "core/failpoint.hpp"
+#include "core/limits/commit_pacer.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/stateful_actor.hpp>
@@ -28,6 +29,8 @@ struct ingester_state {
   static constexpr std::chrono::milliseconds citus_linger{250};
   /// How long the regular stores are all busy before the reserve is used.
   static constexpr std::chrono::milliseconds reserve_after{20};
+  /// A commit of this many events costs little more than their rows.
+  static constexpr std::size_t large_commit = 64;
   using connection = ingest_queue::connection;
 
   explicit ingester_state(ingester_ptr owner) : self{owner} {}
@@ -83,6 +86,10 @@ struct ingester_state {
       idle.pop_back();
       since.reset();
       last_began = began;
+      paced_until = pacer.begin(began, calls.size(), options.commit_interval);
+      // What could not share this commit has waited already.
+      if (options.inbox->events() > 0)
+        paced_until = began;
     } else {
       reserve_is_busy = true;
     }
@@ -98,8 +105,10 @@ struct ingester_state {
           options.inbox->release(self, calls, made->too_costly);
           freed(store, is_counted);
           distributed = made->distributed;
-          if (made->too_costly)
+          if (made->too_costly) {
+            paced_until = began;
             return commit();
+          }
           if (is_counted)
             remember(calls, self->clock().now() - began);
           committed(made);
@@ -118,12 +127,22 @@ struct ingester_state {
     if (waiting >= enough())
       return duration{0};
     const duration beside_another = distributed ? citus_linger : options.linger;
-    return *since + (under_way > 0 ? beside_another : last_took / 2)
+    const auto until =
+        *since + (under_way > 0 ? beside_another : last_took / 2);
+    return (waiting >= like_last_commit() ? paced_until
+            : waiting >= large_commit     ? until
+                                          : std::max(until, paced_until))
            - self->clock().now();
   }
 
   /// So many events wait for no others.
   std::size_t enough() const {
+    if (self->clock().now() >= paced_until)
+      return like_last_commit();
+    return std::max(like_last_commit(), std::min(large_commit, options.most));
+  }
+
+  std::size_t like_last_commit() const {
     if (under_way > 0)
       return options.most;
     return std::max<std::size_t>(1, distributed ? last_events * 15 / 16
@@ -192,6 +211,8 @@ struct ingester_state {
   std::optional<time_point> since; ///< what waits was first seen
   std::optional<time_point> timer;
   time_point last_began; ///< the latest commit on a regular store
+  commit_pacer pacer;
+  time_point paced_until; ///< a small commit begins no earlier
   bool reserve_is_busy = false;
   bool distributed = false;
 };

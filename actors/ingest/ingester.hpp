@@ -25,6 +25,9 @@ struct ingester_options {
   /// connection, unless `most` events wait. One commit for many costs less, and
   /// what is drawn by one transaction at a time has no gaps.
   std::chrono::milliseconds linger{5};
+  /// Between commits, while that does not slow the producers; see
+  /// `commit_pacer`.
+  std::chrono::milliseconds commit_interval{0};
   /// How long a commit may take before its calls are answered as unknown. The
   /// store ends the statement after the same time, if it can.
   std::chrono::milliseconds patience{15'000};
@@ -45,7 +48,7 @@ void apply_live(const live_options& from, ingester_options& to);
 /// nobody and a crowd shares one commit. Where the last commit was one of many,
 /// the next one waits for most of as many, for half the time of a commit at
 /// most. Of several store actors the others are for what would have to wait
-/// behind a long commit.
+/// behind a long commit. Under steady traffic, commits are paced.
 ingester_actor spawn_ingester(caf::actor_system& system,
                               ingester_options options,
                               std::vector<ingest_store_actor> stores);

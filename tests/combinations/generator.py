@@ -13,8 +13,9 @@ from missed_generator import (add_bulk_actions, add_proxy_failure,
 from outage_generator import add_outages
 from receiver_generator import add_receivers
 from settings import (AT_START, BACKLOG_LIMITS, ENDPOINT_FIELDS, GRANTS,
-                      GROUP_FIELDS, LARGE_BYTES, LARGE_STREAMS, PROVIDERS,
-                      RELOADABLE, SHARED_SOURCES, SOURCES, WEBHOOKS, draw)
+                      GROUP_FIELDS, LARGE_BYTES, LARGE_STREAMS, PACING,
+                      PROVIDERS, RELOADABLE, SHARED_SOURCES, SOURCES, WEBHOOKS,
+                      draw)
 
 SECONDS = 14
 TENANTS = 10
@@ -231,6 +232,7 @@ def generate(seed):
         "rebalance_at": rng.randint(0, 4) if seed % 3 == 0 else None}
     # With its own random stream, which leaves the rest of the script as it is.
     script["config"] |= draw(random.Random(f"paused {seed}"), BACKLOG_LIMITS)
+    script["config"] |= draw(random.Random(f"pacing {seed}"), PACING)
     for add in (add_lifetimes, add_outages, add_receivers, add_bulk_actions,
                 add_proxy_failure, add_waiting_retries):
         script = add(script, seed, SECONDS)

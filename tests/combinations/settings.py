@@ -117,6 +117,10 @@ PAYLOAD_LIFETIMES = ["delivered", "delivered", "1s", "3s", "1h"]
 BACKLOG_LIMITS = {
     "health.paused_max": [5, 1_000_000, 1_000_000],
 }
+# With 100 ms, a node paces its commits at this traffic's rate.
+PACING = {
+    "ingest.commit_interval": ["10ms", "100ms"],
+}
 AT_START = {
     "delivery.notify": ["on", "on", "off"],
     "node.threads": [1, 2],

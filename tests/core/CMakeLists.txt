@@ -67,6 +67,7 @@ postrider_test(core_test UNITE LABEL unit SHARDS 4
     supervision/suspects_test.cpp
     limits/change_budget_test.cpp
     limits/cluster_shares_test.cpp
+    limits/commit_pacer_test.cpp
     limits/replay_pace_test.cpp
     limits/request_memory_test.cpp
     limits/tenant_limits_test.cpp

@@ -188,6 +188,58 @@ TEST_F(Ingester, IsToldAgainOfACrowdThatGrows) {
   EXPECT_EQ(told, 5) << "at 1, 2, 4, 8 and 16";
 }
 
+class PacedIngester : public Ingester {
+protected:
+  PacedIngester() {
+    auto paced = options();
+    paced.most = 500;
+    paced.commit_interval = 10ms;
+    ingester_ = keep(actors::spawn_ingester(system, paced, {store_}));
+  }
+
+  /// Lets time pass, with commits that take none.
+  void run_for(std::chrono::milliseconds span) {
+    for (; span >= 0ms; span -= 1ms) {
+      settle();
+      for (; ended_ < script_.commits.size(); ++ended_)
+        commit();
+      if (span > 0ms)
+        pass(1ms);
+    }
+  }
+
+  void publish_steadily(int calls) {
+    for (int i = 0; i < calls; ++i) {
+      call(1);
+      run_for(2ms);
+    }
+  }
+
+  std::size_t ended_ = 0;
+};
+
+TEST_F(PacedIngester, CommitsSteadyTrafficOncePerInterval) {
+  publish_steadily(100);
+  const auto before = script_.commits.size();
+  publish_steadily(100);
+  EXPECT_EQ(script_.commits.size() - before, 20u);
+  run_for(10ms);
+  EXPECT_EQ(answers_.back().size(), 1u);
+  run_for(10ms);
+  call(1);
+  run_for(0ms);
+  EXPECT_EQ(answers_.back().size(), 1u) << "a lone call does not wait";
+}
+
+TEST_F(PacedIngester, DoesNotHoldBackALargeCommit) {
+  publish_steadily(100);
+  for (int i = 0; i < 3; ++i) {
+    call(64);
+    run_for(0ms);
+    EXPECT_EQ(answers_.back().size(), 1u);
+  }
+}
+
 // -- a second connection -----------------------------------------------------
 
 class IngesterOfTwo : public Ingester {
