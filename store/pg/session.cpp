@@ -11,6 +11,7 @@
 #include <fmt/core.h>
 #include <libpq-fe.h>
 
+#include <map>
 #include <utility>
 
 namespace postrider::store {
@@ -42,12 +43,12 @@ public:
     give_back();
   }
 
-  pqxx::connection_base& begin() {
+  pqxx::connection_base& begin(bool adjusts = true) {
     borrow();
     // Opened with its own bounds, before the time runs.
     if (!is_usable())
       open();
-    if (where_.pool)
+    if (where_.pool && adjusts)
       reuse();
     serial = open_->raw.serial;
     guard_.begin(where_.statement_timeout + where_.silence);
@@ -57,6 +58,25 @@ public:
   /// These are valid after `begin`.
   bool distributed() const { return open_->raw.distributed; }
   statement_cache& statements() { return open_->statements; }
+
+  /// Prepares `sql` if it is new, and returns the commands that run it.
+  std::string poll_commands(const std::string& sql) {
+    std::string out = "set local enable_seqscan = off; ";
+    if (open_->raw.statement_timeout != where_.statement_timeout
+        || open_->raw.lock_timeout != where_.lock_timeout)
+      out += fmt::format(
+          "set local statement_timeout = {}; set local lock_timeout = {}; ",
+          where_.statement_timeout.count(), where_.lock_timeout.count());
+    if (distributed())
+      return out + citus::expand(sql);
+    auto& polls = open_->polls;
+    if (!polls.contains(sql)) {
+      pqxx::nontransaction{*open_->link}.exec(
+          fmt::format("prepare poll_{} as {}", polls.size(), sql));
+      polls.emplace(sql, polls.size());
+    }
+    return out + fmt::format("execute poll_{}", polls.at(sql));
+  }
 
   bool end() { return guard_.end(); }
 
@@ -90,6 +110,7 @@ private:
     PGconn* handle = nullptr;
     std::unique_ptr<adopted> link; ///< whose base has no virtual destructor
     statement_cache statements;
+    std::map<std::string, std::size_t> polls; ///< numbered, by their text
   };
 
   bool is_usable() const {
@@ -162,6 +183,19 @@ pqxx::result session::execute(const std::string& sql) {
     auto& opened = impl_->begin();
     auto out = pqxx::nontransaction{opened}.exec(
         impl_->distributed() ? citus::expand(sql) : sql);
+    end();
+    return out;
+  } catch (...) {
+    rethrow();
+  }
+}
+
+pqxx::result session::poll(const std::string& sql) {
+  const call running{*this};
+  try {
+    auto& opened = impl_->begin(false);
+    const auto commands = impl_->poll_commands(sql);
+    auto out = pqxx::nontransaction{opened}.exec(commands);
     end();
     return out;
   } catch (...) {

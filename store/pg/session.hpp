@@ -48,6 +48,11 @@ public:
   /// transaction, which commits without another round trip.
   pqxx::result execute(const std::string& sql);
 
+  /// As `execute`, for one constant query that a job repeats to learn whether
+  /// it has work. It is planned once, without sequential scans. A pooled
+  /// connection keeps its previous user's name, which spares a round trip.
+  pqxx::result poll(const std::string& sql);
+
   /// For a session-level lock: while `yes`, the connection is not returned to
   /// the pool between calls, and is closed if the session ends.
   void keep_connection(bool yes);

@@ -32,7 +32,10 @@ void socket_guard::begin(std::chrono::milliseconds within) {
   {
     const std::lock_guard lock{mutex_};
     until_ = std::chrono::steady_clock::now() + within;
+    latest_ = until_;
     struck_ = false;
+    if (wakes_at_ && *wakes_at_ <= *until_)
+      return;
   }
   changed_.notify_one();
 }
@@ -46,14 +49,17 @@ bool socket_guard::end() {
 void socket_guard::run(const std::stop_token& stopped) {
   std::unique_lock lock{mutex_};
   while (!stopped.stop_requested()) {
-    if (!until_ || struck_) {
-      changed_.wait(lock, stopped, [this] { return until_ && !struck_; });
+    if (!latest_) {
+      changed_.wait(lock, stopped, [this] { return latest_.has_value(); });
       continue;
     }
-    // It is not woken at each end: what it finds then is looked at anew.
-    const auto until = *until_;
+    // It sleeps until that time even if the call has ended, so that the calls
+    // that begin meanwhile need not wake it.
+    const auto until = *std::exchange(latest_, std::nullopt);
+    wakes_at_ = until;
     changed_.wait_until(lock, stopped, until,
-                        [&] { return until_ && *until_ < until; });
+                        [&] { return latest_ && *latest_ < until; });
+    wakes_at_.reset();
     if (until_ && std::chrono::steady_clock::now() >= *until_) {
       struck_ = true;
       strike();

@@ -34,6 +34,9 @@ private:
   std::condition_variable_any changed_;
   int socket_ = -1; ///< a duplicate, so that it can't become another's
   std::optional<std::chrono::steady_clock::time_point> until_;
+  /// The last `until_`, if the thread has not seen it yet.
+  std::optional<std::chrono::steady_clock::time_point> latest_;
+  std::optional<std::chrono::steady_clock::time_point> wakes_at_;
   bool struck_ = false;
   std::jthread thread_;
 };

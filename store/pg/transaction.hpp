@@ -25,6 +25,9 @@ public:
   /// parameters are prepared, and planned once. Has no effect on Citus, which
   /// cannot plan every statement without its values.
   void reuse_plans();
+  /// For a transaction that is itself repeated, on tables that stay small: its
+  /// statements with parameters are prepared, and their plans outlast it.
+  void keep_plans() { reuses_plans_ = !distributed_; }
 
   pqxx::result exec(std::string_view sql) { return work_.exec(adapt(sql)); }
   pqxx::result exec0(std::string_view sql) { return work_.exec0(adapt(sql)); }
