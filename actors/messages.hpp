@@ -24,6 +24,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <stop_token>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -81,6 +82,17 @@ struct sweep_query {
   /// The partitions whose retries are swept too, after this due time.
   std::vector<std::uint16_t> retries_of{};
   std::int64_t retries_after = 0;
+  /// The partitions that come next, if empty ones are to be skipped.
+  std::vector<std::uint16_t> ahead{};
+};
+
+/// Has the store poll in the place of a reader that has nothing to do.
+struct rest_query {
+  store::read_state seen;
+  std::chrono::nanoseconds every{};
+  /// It ends with the first poll after this time.
+  std::chrono::nanoseconds length{};
+  std::stop_token cancelled;
 };
 
 struct content_query {

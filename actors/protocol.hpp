@@ -62,6 +62,7 @@ CAF_BEGIN_TYPE_ID_BLOCK(postrider, caf::first_custom_type_id)
   CAF_ADD_ATOM(postrider, postrider::atom, release, "release")
   CAF_ADD_ATOM(postrider, postrider::atom, renew, "renew")
   CAF_ADD_ATOM(postrider, postrider::atom, report, "report")
+  CAF_ADD_ATOM(postrider, postrider::atom, rest, "rest")
   CAF_ADD_ATOM(postrider, postrider::atom, settle, "settle")
   CAF_ADD_ATOM(postrider, postrider::atom, share, "share")
   CAF_ADD_ATOM(postrider, postrider::atom, start, "start")
@@ -89,6 +90,8 @@ using clock_list = std::vector<clock_notice>;
 using read_store_actor = caf::typed_actor<
     // What is allocated and which transactions run; no rows.
     caf::replies_to<atom::peek>::with<store::new_rows>,
+    // Polls for a while; false as soon as there may be something to do.
+    caf::replies_to<atom::rest, rest_query>::with<bool>,
     // Where reading these partitions has to begin.
     caf::replies_to<atom::start, partition_list>::with<std::int64_t>,
     // A range of ids.
@@ -319,6 +322,7 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::owned_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::permit)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::read_query)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::release_list)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::rest_query)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::settle_report)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::settlement_list)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(postrider::actors::share_query)

@@ -2,6 +2,7 @@
 
 #include "actors/messages.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -42,10 +43,15 @@ public:
     using namespace std::chrono_literals;
     searching_ = false;
     found_ = result.rows;
+    found_some_ = !found_.empty();
     hurry_ = hurry_ || result.more;
     // Some may be in the prefetch buffer, which they are about to leave.
     due_at_ = now + (found_.empty() ? 500ms : 100ms);
   }
+
+  /// Nothing has expired, and no endpoint has changed.
+  void postpone(time_point until) { due_at_ = std::max(due_at_, until); }
+  bool found_some() const { return found_some_; }
 
   std::vector<store::ending> take() { return std::exchange(found_, {}); }
   time_point due_at() const { return due_at_; }
@@ -56,6 +62,7 @@ private:
   time_point due_at_;
   bool searching_ = false;
   bool hurry_ = false;
+  bool found_some_ = false; ///< in the last search
 };
 
 } // namespace postrider::actors

@@ -8,6 +8,8 @@
 #include <caf/typed_event_based_actor.hpp>
 
 #include <algorithm>
+#include <condition_variable>
+#include <mutex>
 
 namespace postrider::actors {
 
@@ -25,6 +27,28 @@ struct read_store_state {
   template <class T, class Call>
   caf::result<T> run(store_query what, Call call) {
     return watch.run<T>(what, std::move(call));
+  }
+
+  /// Sleeps on its own thread, since a poll by the reader's timer wakes three
+  /// threads twice each.
+  caf::result<bool> rest(const rest_query& asked) {
+    using std::chrono::steady_clock;
+    const auto until = steady_clock::now() + asked.length;
+    std::mutex sleeping;
+    std::unique_lock lock{sleeping};
+    std::condition_variable_any alarm;
+    for (;;) {
+      alarm.wait_until(lock, asked.cancelled, polled_at + asked.every,
+                       [] { return false; });
+      if (asked.cancelled.stop_requested())
+        return false;
+      polled_at = steady_clock::now();
+      auto quiet = run<bool>(store_query::peek,
+                             [&] { return reader->is_quiet(asked.seen); });
+      if (quiet.flag == caf::rt_error || !quiet.value.get_as<bool>(0)
+          || polled_at >= until)
+        return quiet;
+    }
   }
 
   contents content(const content_query& asked) {
@@ -74,6 +98,7 @@ struct read_store_state {
   counters_ptr counters;
   std::unique_ptr<store::reader> reader;
   content_loader loader;
+  time_point polled_at; ///< in the last rest
 };
 
 read_store_actor::behavior_type
@@ -91,6 +116,7 @@ read_store(metered_pointer<read_store_actor, read_store_state> self,
         return st.run<store::new_rows>(store_query::peek,
                                        [&] { return st.reader->peek(); });
       },
+      [&st](atom::rest, const rest_query& q) { return st.rest(q); },
       [&st](atom::start, const partition_list& of) {
         return st.run<std::int64_t>(store_query::claim,
                                     [&] { return st.reader->start_of(of); });
@@ -121,6 +147,8 @@ read_store(metered_pointer<read_store_actor, read_store_state> self,
           if (!q.retries_of.empty())
             st.reader->sweep_retries(q.retries_of, q.retries_after, q.limit,
                                      out);
+          if (!q.ahead.empty())
+            out.empty_ahead = st.reader->count_empty(q.ahead);
           return out;
         });
       },

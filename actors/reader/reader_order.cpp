@@ -302,8 +302,13 @@ void reader_state::gauge() {
 }
 
 void reader_state::sleep() {
+  if (rest())
+    return;
   auto until =
       now() + spread(waiting ? std::min(poll, busy_poll()) : poll, dice);
+  // A poll is of no use while rows gather.
+  if (!distributed)
+    until = std::max(until, rows_at);
   // What is overdue waits for room or for the database, not for a moment.
   for (const auto at : {rows_at, shares_at, due_at, sweep_at, refresh_at,
                         clock_at, endings.due_at()})

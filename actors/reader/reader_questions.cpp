@@ -8,10 +8,12 @@ namespace postrider::actors {
 using namespace std::chrono;
 
 constexpr std::size_t many_lagging = 256;
+/// Empty partitions that an idle reader's sweep passes at once.
+constexpr std::ptrdiff_t most_skipped_partitions = 15;
 
 void reader_state::go_on() {
   if (busy || partitions.empty())
-    return;
+    return end_rest();
   round_began = now();
   if (now() >= doubt_at)
     doubt();
@@ -130,6 +132,25 @@ time_point reader_state::next_read_at(time_point asked,
   return now() + std::min<nanoseconds>(4 * (now() - asked), 200ms);
 }
 
+// Each read costs about three statements, however few rows it finds. So while
+// at least two events come in a `busy_poll`, the next read waits for more.
+// Many rows are worth their statements, and a backlog is read on at once.
+void reader_state::gather(const read_range& range, const delivery_list& found) {
+  constexpr std::size_t many = 64;
+  if (found.empty())
+    return;
+  const auto since = now() - std::exchange(found_at, now());
+  if (found.size() >= many || std::ssize(found) >= range.limit
+      || range.upto < window.allocated())
+    return;
+  std::set<uuid> events;
+  for (const auto& row : found)
+    events.insert(row.event);
+  const auto pause = busy_poll() * 2 / 3;
+  if (events.size() >= 2 && 2 * since <= std::ssize(events) * busy_poll())
+    rows_at = std::max(rows_at, now() + pause);
+}
+
 bool reader_state::ask_rows() {
   constexpr std::int64_t wide_gap = 10'000;
   if (now() < rows_at)
@@ -147,6 +168,7 @@ bool reader_state::ask_rows() {
             // Nothing gathers in a gap of ids, so it is crossed without pauses.
             if (!got.rows.empty() || got.allocated - range.upto < wide_gap)
               rows_at = next_read_at(asked, got.rows.size());
+            gather(range, got.rows);
             may_wait = true;
             saw(got);
             if (!got.rows.empty())
@@ -255,6 +277,13 @@ bool reader_state::ask_sweep() {
       swept.after == 0 && swept.partition == partitions.front();
   swept.retries_of =
       new_round || swept.retries_after != 0 ? partitions : partition_list{};
+  swept.ahead.clear();
+  if (is_idle()) {
+    const auto first = std::ranges::upper_bound(partitions, swept.partition);
+    swept.ahead.assign(
+        first,
+        first + std::min(partitions.end() - first, most_skipped_partitions));
+  }
   ask(atom::sweep_v, swept)
       .then(
           [this, asked = now()](const store::swept_rows& got) {
@@ -262,6 +291,12 @@ bool reader_state::ask_sweep() {
             swept.after = got.upto > window.cursor() ? 0 : got.upto;
             swept.retries_after = got.retries_upto;
             sweep_at = now() + sweep_pause(now() - asked);
+            // Skipping takes their time, so a round lasts as long either way.
+            if (swept.after == 0 && got.empty_ahead > 0) {
+              swept.partition =
+                  swept.ahead.at(static_cast<std::size_t>(got.empty_ahead - 1));
+              sweep_at += got.empty_ahead * options.sweep_every;
+            }
             look_and_follow(window.take_swept(got.rows));
           },
           or_later());

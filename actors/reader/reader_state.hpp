@@ -24,7 +24,8 @@ struct reader_state;
 using reader_ptr = metered_pointer<reader_actor, reader_state>;
 
 /// What the reader knows. reader_questions.cpp decides what to ask the store
-/// next, reader_order.cpp in which order the answers go out.
+/// next, reader_order.cpp in which order the answers go out, and
+/// reader_rest.cpp what it does while there is no work.
 struct reader_state {
   static constexpr const char* name = "reader";
   static constexpr std::chrono::seconds patience{60};
@@ -33,6 +34,9 @@ struct reader_state {
   static constexpr std::chrono::milliseconds longest_pause{2'000};
 
   explicit reader_state(reader_ptr owner) : self{owner} {}
+  ~reader_state() { end_rest(); }
+  reader_state(const reader_state&) = delete;
+  reader_state& operator=(const reader_state&) = delete;
   time_point now() const { return self->clock().now(); }
 
   // -- what others say -------------------------------------------------------
@@ -49,6 +53,7 @@ struct reader_state {
   void go_on();
   template <class... Ts>
   auto ask(Ts&&... xs) {
+    end_rest();
     busy = true;
     window.asking();
     return watch.ask(self, patience, store, std::forward<Ts>(xs)...);
@@ -82,6 +87,7 @@ struct reader_state {
   bool wait_for_own();
   void look_again();
   time_point next_read_at(time_point asked, std::size_t found) const;
+  void gather(const read_range& range, const delivery_list& found);
   bool ask_rows();
   void ask_late(const read_range& range);
   bool ask_shares();
@@ -133,6 +139,15 @@ struct reader_state {
   void sleep();
   void note_changes(const std::vector<endpoint_ptr>& loaded);
 
+  // -- without work ----------------------------------------------------------
+  bool has_work() const;
+  /// It has had none for a while.
+  bool is_idle() const;
+  /// Leaves the polling to the store if it is idle. Any query ends that.
+  bool rest();
+  void rested(bool was_quiet);
+  void end_rest();
+
   reader_ptr self;
   reader_options options;
   read_store_actor store;
@@ -163,6 +178,11 @@ struct reader_state {
   time_point refresh_at{};
   time_point clock_at{};
   time_point doubt_at{};
+  time_point found_at{};      ///< when a read last found new rows
+  time_point worked_at{};     ///< when it last had work, or ids were drawn
+  time_point full_round_at{}; ///< when a rest no longer spares the queries
+  std::int64_t idle_upto = 0; ///< the highest id at `worked_at`
+  std::optional<std::stop_source> resting;
   std::chrono::milliseconds poll{2};
   std::size_t last_read = 0; ///< new rows; halved by each idle poll
   std::minstd_rand dice{1};

@@ -55,6 +55,7 @@ row_source(actors::read_store_actor::pointer, const std::int64_t* last) {
   };
   return {
       [=](atom::peek) { return seen({}); },
+      [](atom::rest, const actors::rest_query&) { return false; },
       [](atom::start, const actors::partition_list&) {
         return std::int64_t{0};
       },

@@ -73,6 +73,18 @@ struct swept_rows {
   std::int64_t upto = 0;
   /// The due time after which `sweep_retries` continues; 0 at the end.
   std::int64_t retries_upto = 0;
+  /// How many of the partitions that come next have nothing to sweep.
+  int empty_ahead = 0;
+};
+
+/// What a reader with nothing to do has seen last.
+struct read_state {
+  std::vector<std::uint16_t> partitions;
+  std::int64_t allocated = 0;
+  std::int64_t endpoints_version = 0;
+  std::int64_t due_after = 0; ///< as for `read_due`
+
+  bool operator==(const read_state&) const = default;
 };
 
 /// A delivery of an endpoint with strict ordering or sequence numbers.
@@ -122,6 +134,11 @@ public:
   /// and transactions once more that were seen already.
   new_rows peek();
 
+  /// Whether no id was drawn and no endpoint changed since `seen`, and no
+  /// delivery is due or has expired. While nothing commits on the server, this
+  /// reads no table. Not for Citus, whose workers commit by themselves.
+  bool is_quiet(const read_state& seen);
+
   /// The lowest id of a queued row in these partitions, less one; `allocated`
   /// when there is none. Walks the head of each partition's index: for the
   /// start and for takeovers only.
@@ -163,6 +180,9 @@ public:
   /// time `after`, and adds what `sweep` would have returned.
   void sweep_retries(std::span<const std::uint16_t> partitions,
                      std::int64_t after, int limit, swept_rows& into);
+  /// How many of these, from the first on, have no row that `sweep` would look
+  /// at. Not for Citus.
+  int count_empty(std::span<const std::uint16_t> partitions);
 
   /// Contents by id, in one statement. Unknown ids are absent, and so is what
   /// can't be sent as it stands. With `bulky`, those that may have over 2 KiB

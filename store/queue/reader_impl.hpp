@@ -47,6 +47,13 @@ public:
   /// rows are looked for from id 0.
   std::int64_t floor = 0;
 
+  /// What `is_quiet` found last. It holds while the snapshot stays the same.
+  struct {
+    read_state seen;
+    std::string snapshot;
+    std::chrono::steady_clock::time_point until;
+  } quiet;
+
   /// Builds endpoints of what a statement found, and notes which are locked.
   std::vector<endpoint_ptr> take(const pg::rows& found);
 

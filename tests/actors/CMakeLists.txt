@@ -26,6 +26,7 @@ postrider_test(actors_test UNITE LABEL unit
     reader/reader_endings_test.cpp
     reader/reader_handover_test.cpp
     reader/reader_outage_test.cpp
+    reader/reader_rest_test.cpp
     reader/reader_test.cpp
     settle/settler_test.cpp
   LIBRARIES postrider_actors postrider_test_support CAF::core

@@ -95,6 +95,9 @@ reads(linked_ptr<actors::read_store_actor> self, store_site at) {
   auto* to = at.database;
   return {
       [=](atom::peek) { return ask(self, "peek", [=] { return to->peek(); }); },
+      [=](atom::rest, const actors::rest_query&) {
+        return ask(self, "rest", [] { return false; });
+      },
       [=](atom::start, const actors::partition_list& of) {
         return ask(self, "start", [=] { return to->start_of(of); });
       },

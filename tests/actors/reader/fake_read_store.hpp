@@ -36,6 +36,7 @@ struct read_world {
     const auto by = table.begin();
     auto row = sample_row(0, endpoint);
     row.partition = partition;
+    row.event = event_of(table.allocated() + 1);
     const auto id = table.draw(by, row);
     table.commit(by);
     return id;
@@ -43,13 +44,25 @@ struct read_world {
 };
 
 using fake_read_store_actor =
-    actors::read_store_actor::extend<caf::reacts_to<atom::free>>;
+    actors::read_store_actor::extend<caf::reacts_to<atom::free>,
+                                     caf::reacts_to<atom::tick>>;
 
 struct fake_read_store_state {
   std::vector<std::pair<caf::typed_response_promise<actors::contents>,
                         actors::contents>>
       held;
+  /// The open rest. A timer polls for it, and stays set until it has ended.
+  actors::rest_query rest;
+  actors::time_point rest_until;
+  caf::typed_response_promise<bool> rest_answer;
 };
+
+inline bool is_quiet(const read_world& world, const store::read_state& seen) {
+  return world.table.allocated() == seen.allocated && world.changed.empty()
+         && statements::due(world.table.look(), seen.partitions, seen.due_after,
+                            {}, 1)
+                .empty();
+}
 
 inline store::new_rows rows_of(const read_world& world,
                                const model_table::view& view,
@@ -93,7 +106,10 @@ inline std::vector<delivery> share_of(const model_table::view& view,
 inline store::swept_rows sweep_of(const model_table::view& view,
                                   const actors::sweep_query& q) {
   auto found = statements::sweep(view, q.partition, q.after, q.limit);
-  return {std::move(found.rows), found.upto};
+  const auto occupied = std::ranges::find_first_of(q.ahead, view.rows, {}, {},
+                                                   &delivery::partition);
+  return {std::move(found.rows), found.upto, 0,
+          static_cast<int>(occupied - q.ahead.begin())};
 }
 
 inline fake_read_store_actor::behavior_type fake_read_store(
@@ -112,6 +128,29 @@ inline fake_read_store_actor::behavior_type fake_read_store(
       [=](atom::peek) {
         return reply("peek",
                      [=](auto view) { return rows_of(*world, view, {}); });
+      },
+      [=](atom::rest, const actors::rest_query& q) -> caf::result<bool> {
+        ++world->asked["rest"];
+        auto& st = self->state;
+        if (st.rest_answer.pending())
+          st.rest_answer.deliver(false);
+        else
+          self->delayed_send(self, q.every, atom::tick_v);
+        st.rest = q;
+        st.rest_until = self->clock().now() + q.length;
+        return st.rest_answer = self->make_response_promise<bool>();
+      },
+      [=](atom::tick) {
+        auto& st = self->state;
+        if (world->away)
+          st.rest_answer.deliver(away());
+        else if (st.rest.cancelled.stop_requested()
+                 || !is_quiet(*world, st.rest.seen))
+          st.rest_answer.deliver(false);
+        else if (self->clock().now() >= st.rest_until)
+          st.rest_answer.deliver(true);
+        else
+          self->delayed_send(self, st.rest.every, atom::tick_v);
       },
       [=](atom::start, const actors::partition_list& of) {
         return reply("start", [&](auto view) {

@@ -89,10 +89,13 @@ TEST_F(Reader, PollsLessOftenOnlyUnderLoad) {
   auto& zero = drive(0);
   own();
   std::int64_t added = 0;
+  // With no rate, each row waits for the one before it.
   const auto reads_in_200_ms = [&](int rows_per_millisecond) {
     world_.asked.clear();
     for (int millisecond = 0; millisecond < 200; ++millisecond) {
-      for (int row = 0; row < rows_per_millisecond; ++row)
+      const bool is_empty = world_.table.look().rows.empty();
+      for (int row = 0; row < std::max<int>(rows_per_millisecond, is_empty);
+           ++row)
         world_.add(1 + ++added % endpoints);
       pass(1ms);
       for (const auto id : std::exchange(zero.seen.claimed, {}))
@@ -100,9 +103,13 @@ TEST_F(Reader, PollsLessOftenOnlyUnderLoad) {
     }
     return world_.asked["read"];
   };
-  EXPECT_GT(reads_in_200_ms(1), 50);
+  EXPECT_GT(reads_in_200_ms(0), 50);
   EXPECT_LT(reads_in_200_ms(16), 30);
-  EXPECT_GT(reads_in_200_ms(1), 50);
+  EXPECT_GT(reads_in_200_ms(0), 50);
+  const auto gathered = reads_in_200_ms(1);
+  EXPECT_LT(gathered, 30);
+  EXPECT_GT(gathered, 20);
+  EXPECT_LT(world_.asked["peek"], 35);
 }
 
 TEST_F(Reader, ReadsOnlyAsMuchAsThereIsRoomFor) {

@@ -323,3 +323,49 @@ TEST_F(Reader, SaysBrokenWhenTheSchemaIsNotThere) {
     EXPECT_EQ(missing.what_kind(), store::error::kind::broken);
   }
 }
+
+// A suite of its own, because these statements are not for Citus.
+using QuietReader = Reader;
+
+TEST_F(QuietReader, NoticesNewIdsAndChangedEndpoints) {
+  endpoint({"order.*"});
+  store::read_state seen{{7, 8}, 0, in.endpoint_version(), 0};
+  EXPECT_TRUE(in.is_quiet(seen));
+  publish(1);
+  EXPECT_FALSE(in.is_quiet(seen));
+  seen.allocated = 1;
+  EXPECT_TRUE(in.is_quiet(seen));
+  db("update postrider.endpoint set max_in_flight = 3");
+  EXPECT_FALSE(in.is_quiet(seen));
+}
+
+TEST_F(QuietReader, NoticesItsOwnRetriesWithoutAnotherCommit) {
+  endpoint({"order.*"});
+  publish(1);
+  store::read_state seen{{7}, 1, in.endpoint_version(), 0};
+  retrying("true", 3'600);
+  EXPECT_TRUE(in.is_quiet(seen));
+  retrying("true", 1);
+  in.is_quiet(seen);
+  std::this_thread::sleep_for(std::chrono::milliseconds{1'100});
+  EXPECT_FALSE(in.is_quiet(seen));
+  ++seen.partitions[0];
+  EXPECT_TRUE(in.is_quiet(seen));
+}
+
+TEST_F(QuietReader, NoticesAnExpiry) {
+  endpoint({"order.*"});
+  publish(1);
+  const store::read_state seen{{7, 8}, 1, in.endpoint_version(), 0};
+  EXPECT_TRUE(in.is_quiet(seen));
+  db("update postrider.delivery set expires = true, deadline = now()");
+  EXPECT_FALSE(in.is_quiet(seen));
+}
+
+TEST_F(QuietReader, CountsEmptyPartitionsUpToTheFirstWithARow) {
+  endpoint({"order.*"});
+  publish(1);
+  EXPECT_EQ(in.count_empty(std::vector<std::uint16_t>{200, 201, 7, 202}), 2);
+  EXPECT_EQ(in.count_empty(std::vector<std::uint16_t>{7, 200}), 0);
+  EXPECT_EQ(in.count_empty(std::vector<std::uint16_t>{200, 201}), 2);
+}
