@@ -14,6 +14,8 @@ public:
   using milliseconds = std::chrono::milliseconds;
 
   static constexpr milliseconds look_every{250};
+  /// Nothing waits for a lone node but one that joins.
+  static constexpr milliseconds look_while_alone{500};
   /// A partition that moves delivers nothing until its next owner has looked.
   static constexpr milliseconds look_while_balancing{25};
 
@@ -34,12 +36,14 @@ public:
       next_look_ = now
                    + (is_in_outage(now)     ? 4 * look_every
                       : expects_partitions_ ? look_while_balancing
+                      : is_alone_           ? look_while_alone
                                             : look_every);
     out.next = looks ? std::min(next_heartbeat_, next_look_) : next_heartbeat_;
     return out;
   }
 
   void expect_partitions(bool soon) { expects_partitions_ = soon; }
+  void note_alone(bool yes) { is_alone_ = yes; }
   void succeeded() { failing_since_.reset(); }
   void failed(time_point now) { failing_since_ = failing_since_.value_or(now); }
 
@@ -53,6 +57,7 @@ private:
   time_point next_look_{};
   std::optional<time_point> failing_since_;
   bool expects_partitions_ = false;
+  bool is_alone_ = false;
 };
 
 } // namespace postrider::actors

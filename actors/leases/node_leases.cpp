@@ -44,6 +44,7 @@ void node_state::look() {
       .then(
           [this, asked = now()](const store::node_changes& got) {
             looking = false;
+            timer.note_alone(got.alone);
             if (got.same_session)
               confirm_lock(asked);
             else
@@ -75,6 +76,7 @@ void node_state::confirm_lock(time_point asked) {
 
 void node_state::doubt_lock() {
   timer.failed(now());
+  timer.note_alone(false);
   if (options.fast_takeover)
     options.partition.flights->allow_starts({});
 }
@@ -208,7 +210,8 @@ void node_state::renewed(time_point asked, const store::heartbeat& got) {
       });
   good_since(asked);
   for (const auto& [partition, one] : mine) {
-    self->send(one.driver, atom::renew_v, good_until);
+    if (options.partition.flights->wants_renewal(partition))
+      self->send(one.driver, atom::renew_v, good_until);
     if (one.release)
       self->send(one.driver, atom::drain_v);
   }

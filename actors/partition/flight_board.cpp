@@ -24,7 +24,7 @@ void flight_board::leave(const store::lease& under, flights left,
                          std::int64_t handled) {
   const std::lock_guard lock{mutex_};
   auto& here = places_[under.partition];
-  here.taken = false;
+  here.taken = here.paused = false;
   here.epoch = under.epoch;
   if (!left.open.empty() && here.abandoned != under.epoch)
     here.left = std::move(left);
@@ -59,6 +59,18 @@ flight_board::extend(const store::lease& under, time_point until) {
   const std::chrono::nanoseconds deadline = until.time_since_epoch();
   *here.begin_before = std::max(here.begin_before->load(), deadline.count());
   return here.begin_before;
+}
+
+void flight_board::note_pause(std::uint16_t partition, bool paused) {
+  const std::lock_guard lock{mutex_};
+  places_[partition].paused = paused;
+}
+
+bool flight_board::wants_renewal(std::uint16_t partition) const {
+  const std::lock_guard lock{mutex_};
+  const auto found = places_.find(partition);
+  return found == places_.end() || !found->second.paused
+         || doubts_.contains(partition);
 }
 
 void flight_board::abandon(const store::lease& lost) {

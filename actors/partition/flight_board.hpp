@@ -54,6 +54,11 @@ public:
   std::shared_ptr<const std::atomic<std::int64_t>>
   extend(const store::lease& under, time_point until);
 
+  /// A driver that has paused is not told of renewals, unless something is
+  /// asked of it. When it resumes, it reads the time that `extend` has set.
+  void note_pause(std::uint16_t partition, bool paused);
+  bool wants_renewal(std::uint16_t partition) const;
+
   /// No attempt starts after `until`, under any lease. Requests in flight go
   /// on. Returns the previous time.
   time_point allow_starts(time_point until) {
@@ -96,6 +101,7 @@ public:
 private:
   struct place {
     bool taken = false;
+    bool paused = false;
     std::int64_t epoch = 0; ///< of what is left
     std::int64_t abandoned = 0;
     std::optional<std::int64_t> released; ///< an epoch

@@ -57,10 +57,10 @@ with reserved as materialized (
   select * from postrider.reservation where expires_at > now())
 select p.id, p.epoch, p.crashes, p.load, false as handed_over,
        case when p.suspect_crashes >= $2::int4 then p.suspect end as culprit,
-       array_to_string(array(
+       case when exists (select from reserved) then array_to_string(array(
          select distinct unnest(r.scopes) from reserved r
          where r.partition = p.id and r.epoch < p.epoch order by 1), ' ')
-         as reserved
+         else '' end as reserved
 from postrider.partition p where p.owner = $1::uuid
 union all
 select r.partition, r.epoch, 0, 0, true, null, '' from reserved r

@@ -11,6 +11,7 @@
 #include "store/queue/node_watch.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 #include <sstream>
 #include <utility>
@@ -76,13 +77,19 @@ const char* impairment_of(connection_need missing) {
 }
 
 lease lease_of(const pqxx::row& row) {
-  lease out{static_cast<std::uint16_t>(row["id"].as<int>()),
-            row["epoch"].as<std::int64_t>(), row["crashes"].as<int>(),
-            row["culprit"].as<std::int64_t>(0), row["load"].as<double>()};
-  std::istringstream scopes{row["reserved"].c_str()};
+  // By position and without streams: a heartbeat reads hundreds of these.
+  enum column { id, epoch, crashes, load, handed_over, culprit, reserved };
+  lease out{static_cast<std::uint16_t>(row[id].as<int>()),
+            row[epoch].as<std::int64_t>(), row[crashes].as<int>(),
+            row[culprit].as<std::int64_t>(0)};
+  const std::string_view rate = row[load].c_str();
+  std::from_chars(rate.data(), rate.data() + rate.size(), out.load);
+  out.handed_over = row[handed_over].as<bool>();
+  if (row[reserved].size() == 0)
+    return out;
+  std::istringstream scopes{row[reserved].c_str()};
   for (std::int64_t scope = 0; scopes >> scope;)
     out.reserved.push_back(scope);
-  out.handed_over = row["handed_over"].as<bool>();
   return out;
 }
 
@@ -130,7 +137,7 @@ public:
         key ? std::to_string(*key) : "", report.joining, report.load.total,
         report.load.heaviest, text_array(tenants), number_array(claims),
         calm_milliseconds);
-    if (report.sweeps)
+    if (report.sweeps && !watch.is_alone())
       work.exec_params(statements::sweep_nodes, node, lease_time);
   }
 
@@ -214,6 +221,7 @@ heartbeat leases::beat(const node_report& report, connection_need missing) {
   if (impl_->history)
     impl_->history->confirm(impl_->link, *impl_->server);
   auto got = impl_->link.run([&](transaction& work) {
+    work.keep_plans();
     impl_->renew(work, report, missing);
     auto out = impl_->survey(work);
     if (report.how != standing::stalled)
@@ -222,7 +230,7 @@ heartbeat leases::beat(const node_report& report, connection_need missing) {
       impl_->apply_history(work, out);
     return out;
   });
-  impl_->watch.note_heartbeat();
+  impl_->watch.note_heartbeat(got);
   return got;
 }
 

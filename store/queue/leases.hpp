@@ -105,6 +105,7 @@ struct node_changes {
     bool is_dead = false; ///< for certain
   };
   std::vector<revocation> revoked = {};
+  bool alone = false; ///< it is the only node, and has every partition
 };
 
 /// Leases of one node, on a connection of its own. Throws `error`; not

@@ -31,15 +31,38 @@ std::optional<std::int64_t> node_watch::lock(transaction& work) {
   return key_;
 }
 
+void node_watch::note_heartbeat(const heartbeat& got) {
+  heartbeat_on_ = link_.serial();
+  has_everything_ = std::ssize(got.held) == got.partitions
+                    && std::ranges::none_of(got.held, [](const lease& one) {
+                         return one.handed_over || !one.reserved.empty();
+                       });
+  is_alone_ = is_alone_ && has_everything_;
+}
+
 node_changes node_watch::look() {
-  const auto asked = std::chrono::steady_clock::now();
-  const auto rows = link_.execute(
-      fmt::format("select * from postrider.watch_nodes('{}')", node_));
-  note_session();
+  // Only another node or a drain concerns a node that has everything, and this
+  // shows those at a fraction of the cost of `watch_nodes`.
+  constexpr const char* alone_sql = R"(
+select count(*) = 1 and not bool_or(drain) from postrider.node)";
   node_changes out;
+  const bool was_alone = std::exchange(is_alone_, false);
+  if (has_everything_) {
+    out.alone = is_alone_ = link_.poll(alone_sql)[0][0].as<bool>();
+    // Not asked again before the next heartbeat.
+    has_everything_ = is_alone_;
+  }
+  const auto asked = std::chrono::steady_clock::now();
+  pqxx::result rows;
+  if (!is_alone_)
+    rows = link_.execute(
+        fmt::format("select * from postrider.watch_nodes('{}')", node_));
+  note_session();
   out.same_session = session_ == heartbeat_on_;
+  if (is_alone_)
+    return out;
   const std::string digest = rows[0]["digest"].c_str();
-  out.changed = std::exchange(digest_, digest) != digest;
+  out.changed = std::exchange(digest_, digest) != digest || was_alone;
   if (uses_locks_)
     out.revoked = revoke_lost(rows, asked);
   return out;

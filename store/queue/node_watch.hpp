@@ -24,7 +24,9 @@ public:
   /// publish.
   std::optional<std::int64_t> lock(transaction& work);
   /// That heartbeat has committed.
-  void note_heartbeat() { heartbeat_on_ = link_.serial(); }
+  void note_heartbeat(const heartbeat& got);
+  /// At the last look no other node was listed, and this one had everything.
+  bool is_alone() const { return is_alone_; }
 
   /// Revokes the leases of the nodes that have died or lost their locks.
   node_changes look();
@@ -45,6 +47,8 @@ private:
   std::optional<lock_file> file_;
   lock_watch others_;
   std::string digest_;
+  bool has_everything_ = false; ///< every partition, and none is reserved
+  bool is_alone_ = false;
 };
 
 } // namespace postrider::store

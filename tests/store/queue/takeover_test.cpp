@@ -207,5 +207,24 @@ TEST_F(Takeover, CarriesLoadsAndClaimsToTheOtherNodes) {
   EXPECT_EQ(claims.at(1).rate.wanted, 7);
 }
 
+TEST_F(Takeover, ALoneNodeNoticesADrainAndANodeThatJoins) {
+  EXPECT_FALSE(one.watch().alone);
+  two.leave();
+  const auto becomes_alone = [this] {
+    one.beat();
+    const auto seen = one.watch();
+    return seen.alone && seen.same_session && !seen.changed;
+  };
+  ASSERT_TRUE(becomes_alone());
+  db("update postrider.node set drain = true");
+  EXPECT_TRUE(one.watch().changed);
+  db("update postrider.node set drain = false");
+  ASSERT_TRUE(becomes_alone());
+  two.beat();
+  const auto seen = one.watch();
+  EXPECT_TRUE(seen.changed);
+  EXPECT_FALSE(seen.alone);
+}
+
 } // namespace
 } // namespace postrider::testing
