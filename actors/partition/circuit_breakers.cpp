@@ -67,12 +67,25 @@ void circuit_breakers::end(endpoint_gate& of) {
   --context_.health().breakers;
 }
 
+constexpr std::chrono::seconds breaker_idle_time{30};
+
+time_point circuit_breakers::next_idle() {
+  const auto now = context_.now();
+  auto next = time_point::max();
+  for (const auto& [endpoint, of] : gates_) {
+    const auto idle_at = of.used + breaker_idle_time;
+    next = std::min(next, idle_at > now ? std::max(idle_at, now + 1s)
+                                        : now + breaker_idle_time);
+  }
+  return next;
+}
+
 void circuit_breakers::end_idle() {
   const auto now = context_.now();
   for (auto next = gates_.begin(); next != gates_.end();) {
     auto& [endpoint, of] = *next++;
     // Longer for one that knows more than the database.
-    const auto keep_for = of.word.keep ? 3600s : 30s;
+    const auto keep_for = of.word.keep ? 3600s : breaker_idle_time;
     if (of.running == 0 && of.at_gate == 0 && !queues_.knows(endpoint)
         && now - of.used >= keep_for)
       end(of);

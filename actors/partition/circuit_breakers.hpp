@@ -32,6 +32,8 @@ public:
   void end(endpoint_gate& of);
   /// Their endpoints' health is in the database.
   void end_idle();
+  /// When `end_idle` should next be called; the latest time if never.
+  time_point next_idle();
   void end_all();
 
   void apply(const live_options_ptr& fresh);

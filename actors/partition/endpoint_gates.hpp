@@ -36,6 +36,13 @@ struct endpoint_gate {
   bool circuit_allows() const {
     return !word.circuit_open || (word.probe != 0 && word.probe != probed);
   }
+  /// It is healthy, and no message about it is awaited.
+  bool is_calm() const {
+    return word.what == permit::mode::open && !word.circuit_open
+           && word.limited_by == bottleneck::none && !unconfirmed
+           && at_gate == 0 && !gated && !reading && trying == 0 && !fault
+           && !to->locked;
+  }
 
   breaker_actor breaker;
   endpoint_ptr to; ///< the latest version

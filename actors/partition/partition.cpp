@@ -37,6 +37,9 @@ struct partition_state {
   void pump();
   void again();
   void tick();
+  bool is_calm();
+  void schedule_tick();
+  void resume_ticks();
 
   partition_context context;
   lines queues;
@@ -61,7 +64,13 @@ struct partition_state {
   slow_requests slow{context, gates, deliveries, results};
   request_sender sender{context,  queues,   gates,   deliveries,
                         outcomes, breakers, streams, slow};
+  time_point tick_at = time_point::max(); ///< of the timer that counts
+  int calm_ticks = 0;                     ///< in a row
+  bool paused = false;
 };
+
+// The second one withdraws what the first has published or asked about.
+constexpr int calm_ticks_before_pause = 2;
 
 /// Leaves what is in flight to a successor, so that it is not sent again.
 partition_state::~partition_state() {
@@ -132,6 +141,7 @@ void partition_state::claimed(const work_list& rows) {
   if (!restart.entered())
     return restart.postpone(rows);
   POSTRIDER_FAILPOINT("partition.claimed");
+  resume_ticks();
   if (restart.is_active())
     restart.expire(context.options.outcomes->ended(), context.now());
   intake.admit(rows);
@@ -139,6 +149,7 @@ void partition_state::claimed(const work_list& rows) {
 }
 
 void partition_state::clock(const clock_list& notices) {
+  resume_ticks();
   if (lease.is_draining())
     return;
   for (const auto& [to, held] : notices) {
@@ -192,6 +203,8 @@ void partition_state::again() {
 
 /// Any message may be lost, so this asks again for whatever is awaited.
 void partition_state::tick() {
+  if (context.now() < tick_at)
+    return;
   const auto& options = context.options;
   enter();
   collect();
@@ -216,7 +229,34 @@ void partition_state::tick() {
   breakers.end_idle();
   streams.expire({});
   publish_bottlenecks(context, queues, gates);
-  context.self->delayed_send(context.self, 1s, atom::tick_v);
+  calm_ticks =
+      is_calm() ? std::min(calm_ticks + 1, calm_ticks_before_pause) : 0;
+  schedule_tick();
+}
+
+/// Whether a tick has nothing to do but end idle circuit breakers.
+bool partition_state::is_calm() {
+  return deliveries.begin() == deliveries.end() && restart.entered()
+         && restart.has_recovered(context.options.outcomes->ended())
+         && !lease.is_draining() && outages.empty()
+         && std::all_of(gates.begin(), gates.end(),
+                        [](const auto& item) { return item.second.is_calm(); });
+}
+
+/// A node has hundreds of partitions, so the calm ones pause their ticks.
+void partition_state::schedule_tick() {
+  const bool pauses = calm_ticks >= calm_ticks_before_pause;
+  if (std::exchange(paused, pauses) != pauses)
+    lease.set_paused(pauses);
+  tick_at = pauses ? breakers.next_idle() : context.now() + 1s;
+  if (tick_at != time_point::max())
+    context.self->scheduled_send(context.self, tick_at, atom::tick_v);
+}
+
+void partition_state::resume_ticks() {
+  calm_ticks = 0;
+  if (paused)
+    schedule_tick();
 }
 
 partition_actor::behavior_type
@@ -226,14 +266,17 @@ partition(metered_pointer<partition_actor, partition_state> self,
   st.context.options = std::move(options);
   st.context.peers = std::move(with);
   st.poison.begin_if_needed();
-  self->set_down_handler(
-      [&st](caf::down_msg& what) { st.breakers.restart(what); });
-  self->delayed_send(self, 1s, atom::tick_v);
+  self->set_down_handler([&st](caf::down_msg& what) {
+    st.resume_ticks();
+    st.breakers.restart(what);
+  });
+  st.schedule_tick();
   st.enter();
   return {
       [&st](atom::claimed, const work_list& rows) { st.claimed(rows); },
       [&st](atom::finished) { st.collect(); },
       [&st](atom::endpoints, const endpoint_list& changed) {
+        st.resume_ticks();
         for (const auto& to : changed)
           st.intake.update(to);
         st.pump();
@@ -241,6 +284,7 @@ partition(metered_pointer<partition_actor, partition_state> self,
       [&st](atom::permit, std::int64_t endpoint, const permit& next) {
         if (st.lease.is_draining())
           return;
+        st.resume_ticks();
         st.permits.follow(endpoint, next);
         st.pump();
       },
@@ -252,10 +296,15 @@ partition(metered_pointer<partition_actor, partition_state> self,
         st.pump();
       },
       [&st](atom::renew, time_point until) {
+        if (st.paused) // the reader has asked for something
+          st.resume_ticks();
         st.lease.renew(until);
         st.pump();
       },
-      [&st](atom::drain) { st.lease.drain(); },
+      [&st](atom::drain) {
+        st.resume_ticks();
+        st.lease.drain();
+      },
       [&st](atom::apply, const live_options_ptr& fresh) {
         apply_live(*fresh, st.context.options);
         st.breakers.apply(fresh);

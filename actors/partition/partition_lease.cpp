@@ -5,6 +5,16 @@
 
 namespace postrider::actors {
 
+void partition_lease::set_paused(bool paused) {
+  const auto& options = context_.options;
+  // First, so that a later renewal is either sent or read here.
+  options.flights->note_pause(options.lease.partition, paused);
+  if (paused || !options.begin_before)
+    return;
+  const std::chrono::nanoseconds renewed{options.begin_before->load()};
+  good_until_ = std::max(good_until_, time_point{renewed});
+}
+
 bool partition_lease::is_reserved(std::int64_t id, const endpoint* to) {
   const auto& scopes = context_.options.lease.reserved;
   if (scopes.empty())

@@ -30,6 +30,8 @@ public:
   }
   bool is_draining() const { return drain_began_.has_value(); }
   void renew(time_point until) { good_until_ = until; }
+  /// No renewals come during a pause, so its end catches up with them.
+  void set_paused(bool paused);
 
   /// Whether a former owner may be sending to the endpoint or its order group.
   /// Once true, it stays so. `to` may be null.

@@ -39,6 +39,8 @@ public:
         now - (of->second.endpoints.empty() ? of->second.ended : now));
   }
 
+  bool empty() const { return scopes_.empty(); }
+
   bool any_of(auto endpoint_matches) const {
     return std::ranges::any_of(scopes_, [&](const auto& scope) {
       return std::ranges::any_of(scope.second.endpoints, endpoint_matches);

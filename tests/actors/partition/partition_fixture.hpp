@@ -30,6 +30,7 @@ protected:
     out.counters = counters_;
     out.outcomes = record_.box;
     out.flights = flights_;
+    out.begin_before = flights_->extend(out.lease, {});
     return out;
   }
 

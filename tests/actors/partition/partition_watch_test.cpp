@@ -13,6 +13,8 @@ protected:
   /// What the reader asks for, and its next look a while later.
   id_list disowned(id_list asked) {
     flights_->doubt(7, std::move(asked));
+    if (flights_->wants_renewal(7))
+      renew(1h); // the next heartbeat
     pass(3s);
     return flights_->disowned();
   }
@@ -65,6 +67,42 @@ TEST_F(PartitionWatch, DisownsNothingThatComesAfterAll) {
   tell(settler_, atom::free_v);
   pass(3s);
   EXPECT_EQ(flights_->disowned(), id_list{});
+}
+
+TEST_F(PartitionWatch, PausesUntilItIsInDoubt) {
+  pass(3s);
+  EXPECT_FALSE(flights_->wants_renewal(7));
+  EXPECT_EQ(disowned({1}), (id_list{1}));
+}
+
+TEST_F(PartitionWatch, CatchesUpWithRenewalsAfterAPause) {
+  renew(5s);
+  pass(10s);
+  flights_->extend(options().lease, now() + 5s);
+  claim({sample_row(1)});
+  EXPECT_EQ(sent(), (id_list{1}));
+  EXPECT_TRUE(flights_->wants_renewal(7));
+  answer(0, answered(200));
+  pass(10s);
+  claim({sample_row(2)});
+  EXPECT_EQ(sent(), (id_list{1})) << "the lease was not renewed again";
+}
+
+TEST_F(PartitionWatch, WatchesARequestThatBeginsAfterAPause) {
+  pass(5s);
+  claim({sample_row(1)});
+  pass(2min);
+  ASSERT_EQ(settled(), (id_list{1}));
+  EXPECT_EQ(record_.settled[0].error, attempt_error::internal);
+}
+
+TEST_F(PartitionWatch, EndsAnIdleCircuitBreakerDuringAPause) {
+  claim({sample_row(1)});
+  answer(0, answered(200));
+  pass(29s);
+  EXPECT_EQ(counters_->meters.health.breakers, 1);
+  pass(2s);
+  EXPECT_EQ(counters_->meters.health.breakers, 0);
 }
 
 TEST_F(PartitionWatch, TellsTheSettlerOnceMore) {
