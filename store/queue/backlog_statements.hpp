@@ -26,8 +26,9 @@ select now(), estimates.open, estimates.due, estimates.held,
 from (select count(*) filter (where state = 'degraded') as degraded,
              count(*) filter (where state = 'suspended') as suspended,
              count(*) filter (where state = 'disabled') as disabled,
-             count(*) filter (where paused) as paused
-      from postrider.endpoint_health) as sick,
+             (select count(*) from postrider.endpoint_health
+              where paused) as paused
+      from postrider.endpoint_health where state <> 'healthy') as sick,
      postrider.queue_estimates() as estimates)"};
 
 /// Counts at most 10 001 each of the retries and of what is held, and finds the

@@ -290,6 +290,9 @@ create index endpoint_health_clock
 -- The releases that a partition's owner has to continue.
 create index endpoint_health_releasing on postrider.endpoint_health (partition)
   where releasing;
+-- The endpoints that `surplus_deliveries` looks at.
+create index endpoint_health_holding on postrider.endpoint_health (endpoint)
+  where intake = 'held' or state = 'suspended';
 -- The API's lists of endpoints by health.
 create index endpoint_health_state
   on postrider.endpoint_health (state, endpoint) where state <> 'healthy';

@@ -36,6 +36,8 @@ alter table postrider.tenant
 -- Nodes poll for the few tenants that have limits of their own.
 create index tenant_ingest_rate on postrider.tenant (id)
   where ingest_rate is not null;
+create index tenant_delivery_limits on postrider.tenant (id)
+  where max_in_flight is not null or rate is not null;
 create index tenant_daily_bytes on postrider.tenant (id)
   where daily_bytes is not null;
 create index tenant_monthly_events on postrider.tenant (id)
