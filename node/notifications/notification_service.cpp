@@ -132,6 +132,8 @@ notification_service::watch_incidents(const settings& with) {
     expire_old_mail(with);
     next_expiry_ = now + std::chrono::minutes{1};
   }
+  if (!store::may_have_announcements(*link_))
+    return 2 * notification_poll;
   const auto pause = paced_pass(notification_poll * 10, [&] {
     return store::advance_incidents(*link_, with.rules);
   });

@@ -357,13 +357,10 @@ std::optional<replayer::step> replayer::work() {
 }
 
 std::optional<std::chrono::milliseconds> replayer::next() {
-  return impl_->link.run(
-      [](transaction& work) -> std::optional<std::chrono::milliseconds> {
-        const auto rows = work.exec(next_sql);
-        if (rows.empty())
-          return std::nullopt;
-        return std::chrono::milliseconds{rows[0][0].as<std::int64_t>()};
-      });
+  const auto rows = impl_->link.poll(next_sql);
+  if (rows.empty())
+    return std::nullopt;
+  return std::chrono::milliseconds{rows[0][0].as<std::int64_t>()};
 }
 
 bool replayer::start_queued() {

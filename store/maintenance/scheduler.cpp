@@ -15,7 +15,6 @@ namespace {
 
 // `order by` keeps it on its index, whatever the statistics say.
 constexpr const char* next_due_sql = R"(
-set local enable_seqscan = off;
 select ceil(extract(epoch from due_at - now()) * 1000)::int8
 from postrider.scheduled_delivery
 where due_at >= (select postrider.schedule_floor()) order by due_at limit 1)";
@@ -29,7 +28,7 @@ scheduler::scheduler(database where)
 scheduler::~scheduler() = default;
 
 std::optional<std::chrono::milliseconds> scheduler::next_due() {
-  const auto rows = link_->execute(next_due_sql);
+  const auto rows = link_->poll(next_due_sql);
   if (rows.empty())
     return std::nullopt;
   return std::chrono::milliseconds{

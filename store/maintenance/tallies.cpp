@@ -56,6 +56,12 @@ on conflict (at) do update
   set counts = postrider.add_counts(t.counts, excluded.counts))";
 
 static_assert(tally::failed == 2 && tally::cancelled == 3);
+// Under an old snapshot only the cursor keeps the search short.
+constexpr const char* may_have_uncounted_sql = R"(
+select /*plain*/ postrider.has_floor()
+       or exists (select from postrider.uncounted_outcome) /*end*/
+       /*citus: true */)";
+
 constexpr const char* add_uncounted_sql = R"(
 with taken as (
   delete from postrider.uncounted_outcome
@@ -169,6 +175,10 @@ void tallies::add_fine(const std::map<std::chrono::sys_seconds, tally>& fresh) {
 }
 
 std::vector<settlement> tallies::add_uncounted(int limit) {
+  if (!impl_->link.poll(may_have_uncounted_sql)[0][0].as<bool>()) {
+    impl_->uncounted.took(0, false);
+    return {};
+  }
   const auto rows = impl_->link.run([&](transaction& work) {
     work.exec(begin_adding_sql);
     if (work.distributed())

@@ -265,6 +265,15 @@ void find_endings(transaction& work, const notification_settings& rules,
 
 } // namespace
 
+bool may_have_announcements(session& link) {
+  constexpr const char* sql = R"(
+select exists (select from postrider.problem)
+       or exists (select from postrider.incident)
+       or exists (select from postrider.missed)
+       or exists (select from postrider.missed_announcement))";
+  return link.poll(sql)[0][0].as<bool>();
+}
+
 bool advance_incidents(session& link, const notification_settings& rules) {
   return link.run([&](transaction& work) {
     if (!work.exec1(incident_turn_sql)[0].as<bool>())

@@ -6,6 +6,10 @@ namespace postrider::store {
 
 class session;
 
+/// False if neither `advance_incidents` nor `announce_missed` has anything to
+/// look at. Throws `error`.
+bool may_have_announcements(session& link);
+
 /// Follows `postrider.problem`: opens, escalates and ends incidents. Each
 /// announcement is one operational event and one notice for the tenant's
 /// contacts, committed with the incident's new stage.

@@ -114,6 +114,10 @@ started_recovery begin_recovery(transaction& work, const recovered_endpoint& of,
 }
 
 bool start_queued_recovery(session& link) {
+  if (link.poll("select from postrider.missed where recover_at <= now() "
+                "order by recover_at limit 1")
+          .empty())
+    return false;
   const auto next = link.run([](transaction& work) {
     return work.exec_params(
         next_queued_recovery_sql, operation_row::most - operations_left_free,

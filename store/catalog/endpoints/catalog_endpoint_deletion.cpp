@@ -136,7 +136,7 @@ std::optional<endpoint_row> delete_when_drained(catalog& db, const uuid& id) {
 
 void delete_drained_endpoints(session& link) {
   constexpr const char* drained_sql = "select postrider.drained_endpoints(200)";
-  if (link.execute(drained_sql).empty())
+  if (link.poll(drained_sql).empty())
     return;
   author node;
   node.what = "node";

@@ -17,11 +17,6 @@ using std::chrono::milliseconds;
 
 constexpr int most_ends_read = 20'000;
 constexpr int most_counted_in_turn = 200;
-// Scans for problems are up to 13 s apart.
-constexpr std::chrono::seconds latest_ends_span{20};
-// No statement that records outcomes commits this long after it began.
-constexpr std::chrono::minutes ends_settle_after{2};
-constexpr std::chrono::seconds settled_ends_period{30};
 
 constexpr const char* missed_lock = "pg_try_advisory_xact_lock(7305452118)";
 

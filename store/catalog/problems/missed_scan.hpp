@@ -8,6 +8,12 @@ namespace postrider::store {
 
 class session;
 
+/// Scans for problems are up to 13 s apart.
+inline constexpr std::chrono::seconds latest_ends_span{20};
+/// No statement that records outcomes commits this long after it began.
+inline constexpr std::chrono::minutes ends_settle_after{2};
+inline constexpr std::chrono::seconds settled_ends_period{30};
+
 /// Brings `postrider.missed` up to date, after a scan for problems. `changed`
 /// has the endpoints whose condition that scan has changed, and `retryable_for`
 /// is `retention.dead_letters`. Throws `error`.

@@ -4,6 +4,9 @@
 #include "store/catalog/catalog_impl.hpp"
 #include "store/catalog/problems/examine.hpp"
 #include "store/catalog/problems/missed_scan.hpp"
+#include "store/queue/day_set.hpp"
+
+#include <fmt/core.h>
 
 #include <algorithm>
 #include <array>
@@ -89,6 +92,67 @@ set scanned_at = now(), after_endpoint = $1::int8,
     completed_at = case when $2::bool then now() else completed_at end,
     next_at = now() + $3::int8 * interval '1 ms'
 returning set_config('synchronous_commit', 'off', true))";
+
+// Returns a row if the scan and the count of missed events have nothing to do,
+// unless an attempt has failed. While there is a floor, the queue's index has
+// too many dead entries to search.
+const std::string calm_scan_sql =
+    fmt::format(R"(
+/*plain*/
+select postrider.epoch_ms(now()) as now,
+       postrider.epoch_ms(least(s.completed_at - interval '5 s',
+                                now() - interval '{} s')) as since,
+       postrider.ms_until(s.next_at) as wait_ms
+from postrider.problem_scan s, postrider.missed_scan m
+where s.completed_at > now() - interval '15 s'
+  and s.next_at < now() + interval '15 s'
+  and m.ended_upto between now() - interval '{} s' and now()
+  and case when postrider.has_floor() then false
+           else not exists (select from postrider.delivery) end
+  and not exists (select from postrider.problem)
+  and not exists (select from postrider.missed)
+  and not exists (select from postrider.missed_change)
+  and not exists (select from postrider.source)
+  and not exists (select from postrider.endpoint_health where state <> 'healthy')
+  and not exists (select from postrider.endpoint_health where paused)
+  and not exists (select from (select at from postrider.webhook_rejection
+                               order by number desc limit 1) latest
+                  where at > now() - interval '2 min')
+/*end*/ /*citus: select where false */)",
+                latest_ends_span.count(),
+                (ends_settle_after + settled_ends_period).count());
+
+// The times are literals, so that it plans only their days.
+constexpr const char* end_calm_scan_sql = R"(
+update postrider.problem_scan
+set scanned_at = now(), completed_at = now(), after_endpoint = 0,
+    next_at = now() + interval '{pause} ms'
+where not exists (select from postrider.attempt a
+                  where a.outcome <> 'succeeded'
+                    and a.at >= to_timestamp({since} / 1e3) /*days: a.at */)
+  and pg_try_advisory_xact_lock(7305452116)
+returning set_config('synchronous_commit', 'off', true))";
+
+/// Stands in for a scan that would find nothing, and returns the time until the
+/// next. Nothing if a whole scan is needed.
+std::optional<milliseconds> scan_if_calm(session& link) {
+  const auto calm = link.poll(calm_scan_sql);
+  if (calm.empty())
+    return std::nullopt;
+  if (const auto wait = calm[0]["wait_ms"].as<std::int64_t>(); wait >= 10)
+    return milliseconds{wait};
+  const auto since = time_of(calm[0]["since"]);
+  const auto days = day_set::between(since, time_of(calm[0]["now"])
+                                                + std::chrono::minutes{1});
+  const auto sql =
+      fmt::format(fmt::runtime(end_calm_scan_sql),
+                  fmt::arg("pause", shortest_scan_pause.count()),
+                  fmt::arg("since", since.time_since_epoch().count()));
+  if (link.execute("set local enable_seqscan = off;" + days.narrow(sql))
+          .empty())
+    return std::nullopt;
+  return shortest_scan_pause;
+}
 
 /// Endpoints that wait to be examined.
 class scan_queue {
@@ -182,6 +246,8 @@ finished_scan scan_once(transaction& work) {
 } // namespace
 
 milliseconds scan_for_problems(session& link, milliseconds retryable_for) {
+  if (const auto pause = scan_if_calm(link))
+    return *pause;
   const auto scan = link.run(scan_once);
   if (scan.changed)
     update_missed_counts(link, *scan.changed, retryable_for);

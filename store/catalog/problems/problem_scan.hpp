@@ -14,7 +14,8 @@ class session;
 /// pause after it grows with its duration, from 2 to 10 s. While failures are
 /// waiting to be examined, it takes up to 1 s in every 3.
 ///
-/// `update_missed_counts` follows each scan, and gets `retryable_for`.
+/// `update_missed_counts` follows each scan, and gets `retryable_for`. While
+/// the queue is empty and nothing has failed, two statements stand in for both.
 std::chrono::milliseconds
 scan_for_problems(session& link, std::chrono::milliseconds retryable_for);
 
