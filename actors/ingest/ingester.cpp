@@ -124,22 +124,23 @@ struct ingester_state {
 
   /// How long what waits may wait for more.
   duration lingers(std::size_t waiting) const {
-    if (waiting >= enough())
-      return duration{0};
+    const auto now = self->clock().now();
     const duration beside_another = distributed ? citus_linger : options.linger;
-    const auto until =
-        *since + (under_way > 0 ? beside_another : last_took / 2);
-    return (waiting >= like_last_commit() ? paced_until
-            : waiting >= large_commit     ? until
-                                          : std::max(until, paced_until))
-           - self->clock().now();
+    auto until = waiting < unpaced_size() ? paced_until : now;
+    if (waiting < like_last_commit())
+      until = std::max(
+          until, *since + (under_way > 0 ? beside_another : last_took / 2));
+    return until - now;
   }
 
   /// So many events wait for no others.
   std::size_t enough() const {
-    if (self->clock().now() >= paced_until)
-      return like_last_commit();
-    return std::max(like_last_commit(), std::min(large_commit, options.most));
+    const bool is_paced = self->clock().now() < paced_until;
+    return std::max(like_last_commit(), is_paced ? unpaced_size() : 0);
+  }
+
+  std::size_t unpaced_size() const {
+    return std::min(large_commit, options.most);
   }
 
   std::size_t like_last_commit() const {

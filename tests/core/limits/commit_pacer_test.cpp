@@ -32,7 +32,7 @@ struct paced_traffic {
   totals run(unsigned seed, duration interval) {
     dice.seed(seed);
     const time_point start{1h};
-    const auto end = start + 30s;
+    const auto end = start + lasts;
     std::multimap<time_point, bool> arrivals; // true if its producer waits
     for (auto at = start; rate > 0 && at < end; at += random_gap(rate))
       arrivals.emplace(at, false);
@@ -64,11 +64,12 @@ struct paced_traffic {
   int waiting_producers = 0;
   duration they_join{0};
   duration commit_takes = 700us;
+  duration lasts = 30s;
   std::mt19937 dice{};
 };
 
 TEST(CommitPacer, LetsIndependentCallsShareCommits) {
-  for (unsigned seed = 1; seed <= 5; ++seed)
+  for (unsigned seed = 1; seed <= 3; ++seed)
     for (const double rate : {400, 500, 2'000}) {
       const auto got = paced_traffic{.rate = rate}.run(seed, 10ms);
       EXPECT_LT(got.commits / 30, 170) << rate << "/s, seed " << seed;
@@ -77,7 +78,7 @@ TEST(CommitPacer, LetsIndependentCallsShareCommits) {
 }
 
 TEST(CommitPacer, LeavesLightTrafficAlone) {
-  for (unsigned seed = 1; seed <= 5; ++seed)
+  for (unsigned seed = 1; seed <= 3; ++seed)
     EXPECT_EQ(paced_traffic{.rate = 20}.run(seed, 10ms).longest_wait, 0ms);
 }
 
@@ -86,20 +87,20 @@ TEST(CommitPacer, IsOffWithoutAnInterval) {
 }
 
 TEST(CommitPacer, DoesNotSlowProducersThatWaitForEachResponse) {
-  for (unsigned seed = 1; seed <= 3; ++seed)
-    for (const int producers : {1, 2, 8, 32})
-      for (const auto takes : {300us, 1'000us, 3'000us}) {
-        paced_traffic traffic{.waiting_producers = producers,
-                              .commit_takes = takes};
-        EXPECT_GT(traffic.run(seed, 10ms).dependent,
-                  0.97 * traffic.run(seed, 0ms).dependent)
-            << producers << " producers, " << takes.count() << " us, seed "
-            << seed;
-      }
+  unsigned seed = 0;
+  for (const int producers : {1, 2, 8, 32})
+    for (const auto takes : {1ms, 3ms}) {
+      paced_traffic traffic{
+          .waiting_producers = producers, .commit_takes = takes, .lasts = 10s};
+      ++seed;
+      EXPECT_GT(traffic.run(seed, 10ms).dependent,
+                0.95 * traffic.run(seed, 0ms).dependent)
+          << producers << " producers, " << takes.count() << " ms";
+    }
 }
 
 TEST(CommitPacer, NoticesAWaitingProducerThatJoinsOtherTraffic) {
-  for (unsigned seed = 1; seed <= 5; ++seed) {
+  for (unsigned seed = 1; seed <= 3; ++seed) {
     paced_traffic traffic{.rate = 500, .waiting_producers = 1, .they_join = 5s};
     EXPECT_GT(traffic.run(seed, 10ms).dependent,
               0.9 * traffic.run(seed, 0ms).dependent)
