@@ -115,7 +115,15 @@ TEST(Simulation, HoldsForEachSeedAndReachesEveryRarePath) {
     fmt::print("hash {:016x}\n", got.hash);
     return;
   }
-  for (std::uint64_t seed = 1; seed <= seeds(); ++seed)
+  // About one seed in 200 takes the rarest path, and any change of the actors'
+  // timing decides anew which.
+  const auto needs_more = [&] {
+    return all.seeds < 2'000
+           && !std::ranges::all_of(rare_paths, [&](const char* path) {
+                return all.reached.contains(path);
+              });
+  };
+  for (std::uint64_t seed = 1; seed <= seeds() || needs_more(); ++seed)
     all.add(simulate(seed));
   all.print();
   for (const auto* path : rare_paths)
