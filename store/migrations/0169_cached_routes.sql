@@ -184,6 +184,9 @@ begin
   if to_regclass(to_char(moment at time zone 'UTC', '"event_"YYYYMMDD')) is null then
     perform make_partition('event', (moment at time zone 'UTC')::date);
   end if;
+  if to_regclass(to_char(now() at time zone 'UTC', '"attempt_"YYYYMMDD')) is null then
+    perform make_partition('attempt', utc_day());
+  end if;
 
   if routes.filtered is null then
     routes := route_events(tenants, types, original_types, endpoint_ids,
@@ -201,11 +204,6 @@ begin
   intakes := routes.intakes;
   predicates := routes.predicates;
   published_at := coalesce(routes.published_at, now());
-  if 'cancelled' = any (intakes) then
-    if to_regclass(partition_name('attempt', utc_day())) is null then
-      perform make_partition('attempt', utc_day());
-    end if;
-  end if;
 
   if num_nonnulls(deliver_ats, expires_ats, routes.chosen, immediates) > 0 then
     chosen := routes.chosen;
