@@ -35,7 +35,7 @@ struct live_options {
   int tenant_max_in_flight = 1000;
   double tenant_rate = 0; ///< attempts a second; 0: no limit
   std::size_t ingest_batch = 500;
-  std::chrono::milliseconds commit_interval{10};
+  std::chrono::milliseconds commit_interval{15};
   std::size_t ingest_queue = 20'000; ///< events that wait for their commit
   std::size_t query_queue = 1'000;
   retention_rules retention;

@@ -59,7 +59,7 @@ struct storage_config {
 struct ingest_config {
   std::size_t connections = 2;
   std::size_t batch_max = 500;
-  milliseconds commit_interval{10};
+  milliseconds commit_interval{15};
   milliseconds timeout{15'000};
 };
 

@@ -19,8 +19,8 @@ commit_pacer::time_point commit_pacer::begin(time_point now, std::size_t calls,
   } else if (!paces_ && elapsed >= measurement_ && calls_ >= fewest_calls) {
     unpaced_calls_ = calls_;
     unpaced_time_ = elapsed;
-    // At a lower rate, most calls would wait and still be alone.
-    start_phase(now, expected_calls(interval) >= 2.5);
+    // At a lower rate, the wait would save little.
+    start_phase(now, expected_calls(interval) >= 4);
   }
   return paces_ ? now + interval : now;
 }
@@ -33,7 +33,7 @@ double commit_pacer::expected_calls(duration within) const {
 bool commit_pacer::has_slowed(duration elapsed) const {
   const auto expected = expected_calls(elapsed);
   const auto deviation = std::sqrt(expected * (1 + expected / unpaced_calls_));
-  return calls_ < tolerated_share * expected - 1.25 * deviation;
+  return calls_ < tolerated_share * expected - 2 * deviation;
 }
 
 void commit_pacer::start_phase(time_point now, bool paces) {

@@ -119,7 +119,7 @@ BACKLOG_LIMITS = {
 }
 # With 100 ms, a node paces its commits at this traffic's rate.
 PACING = {
-    "ingest.commit_interval": ["10ms", "100ms"],
+    "ingest.commit_interval": ["15ms", "100ms"],
 }
 AT_START = {
     "delivery.notify": ["on", "on", "off"],

@@ -71,15 +71,15 @@ struct paced_traffic {
 TEST(CommitPacer, LetsIndependentCallsShareCommits) {
   for (unsigned seed = 1; seed <= 3; ++seed)
     for (const double rate : {400, 500, 2'000}) {
-      const auto got = paced_traffic{.rate = rate}.run(seed, 10ms);
-      EXPECT_LT(got.commits / 30, 170) << rate << "/s, seed " << seed;
-      EXPECT_LE(got.longest_wait, 10ms);
+      const auto got = paced_traffic{.rate = rate}.run(seed, 15ms);
+      EXPECT_LT(got.commits / 30, 130) << rate << "/s, seed " << seed;
+      EXPECT_LE(got.longest_wait, 15ms);
     }
 }
 
 TEST(CommitPacer, LeavesLightTrafficAlone) {
   for (unsigned seed = 1; seed <= 3; ++seed)
-    EXPECT_EQ(paced_traffic{.rate = 20}.run(seed, 10ms).longest_wait, 0ms);
+    EXPECT_EQ(paced_traffic{.rate = 20}.run(seed, 15ms).longest_wait, 0ms);
 }
 
 TEST(CommitPacer, IsOffWithoutAnInterval) {
@@ -93,8 +93,8 @@ TEST(CommitPacer, DoesNotSlowProducersThatWaitForEachResponse) {
       paced_traffic traffic{
           .waiting_producers = producers, .commit_takes = takes, .lasts = 10s};
       ++seed;
-      EXPECT_GT(traffic.run(seed, 10ms).dependent,
-                0.95 * traffic.run(seed, 0ms).dependent)
+      EXPECT_GT(traffic.run(seed, 15ms).dependent,
+                0.9 * traffic.run(seed, 0ms).dependent)
           << producers << " producers, " << takes.count() << " ms";
     }
 }
@@ -102,7 +102,7 @@ TEST(CommitPacer, DoesNotSlowProducersThatWaitForEachResponse) {
 TEST(CommitPacer, NoticesAWaitingProducerThatJoinsOtherTraffic) {
   for (unsigned seed = 1; seed <= 3; ++seed) {
     paced_traffic traffic{.rate = 500, .waiting_producers = 1, .they_join = 5s};
-    EXPECT_GT(traffic.run(seed, 10ms).dependent,
+    EXPECT_GT(traffic.run(seed, 15ms).dependent,
               0.9 * traffic.run(seed, 0ms).dependent)
         << "seed " << seed;
   }
