@@ -151,8 +151,10 @@ TEST_F(CatalogFilters, FindDeliveriesByTheTimeOfTheirEvents) {
 // Whatever is asked for: an index leads there, and nothing reads a whole table.
 TEST_F(CatalogFilters, ScanNoTable) {
   endpoint({"*"});
+  // The search reads an event's time from its id, and ends at an old one.
   db("insert into postrider.delivery (endpoint, stream, deadline, event, size, "
-     "partition) select 1, 0, now(), gen_random_uuid(), 1, g % 256 "
+     "partition) select 1, 0, now(), (left(postrider.uuid_at(now())::text, 24) "
+     "|| lpad(to_hex(g), 12, '0'))::uuid, 1, g % 256 "
      "from generate_series(1, 60000) g");
   db("vacuum analyze postrider.delivery");
   const delivery_filter base;
