@@ -9,9 +9,10 @@ using namespace std::chrono_literals;
 
 namespace {
 
+/// These share a connection, so any of them can delay a heartbeat.
 bool keeps_leases(std::string_view what) {
   return what == "beat" || what == "acquire" || what == "release"
-         || what == "mark" || what == "sweep leases";
+         || what == "mark" || what == "watch nodes" || what == "leave";
 }
 
 } // namespace
