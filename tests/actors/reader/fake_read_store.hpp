@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <stop_token>
 #include <string>
 
 namespace postrider::testing {
@@ -19,6 +20,7 @@ struct read_world {
   actors::notice_list notices;
   std::vector<store::owner_endings> ended; ///< as asked; no row is removed
   std::int64_t version = 0;
+  std::stop_token rest_cancelled; ///< of the latest rest
   bool away = false;
   /// The next question gets no answer at all.
   bool silent = false;
@@ -131,6 +133,7 @@ inline fake_read_store_actor::behavior_type fake_read_store(
       },
       [=](atom::rest, const actors::rest_query& q) -> caf::result<bool> {
         ++world->asked["rest"];
+        world->rest_cancelled = q.cancelled;
         auto& st = self->state;
         if (st.rest_answer.pending())
           st.rest_answer.deliver(false);

@@ -45,7 +45,10 @@ TEST_F(ReaderRest, FindsANewRowWithinTheLongestPoll) {
 TEST_F(ReaderRest, EndsAtOnceWhenItIsWoken) {
   auto& zero = rest_with(64);
   const auto id = world_.add();
+  const auto cancelled = world_.rest_cancelled;
+  ASSERT_FALSE(cancelled.stop_requested());
   tell(reader_, atom::wake_v);
+  EXPECT_TRUE(cancelled.stop_requested()) << "a real store would sleep on";
   EXPECT_EQ(zero.seen.claimed, id_list{id});
 }
 
