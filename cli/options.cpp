@@ -40,15 +40,15 @@ CLI::Option* add_duration_option(CLI::App& command, const std::string& name,
           name,
           [name, &into, range](const std::string& text) {
             const auto wait = config::parse_any_duration(text);
-            if (!wait || *wait < range.min || *wait > range.max)
+            if (!wait || *wait < range.min || *wait > range.max) {
+              const auto advice =
+                  config::advise_duration(text, range.min, range.max);
               throw CLI::ValidationError{
-                  name,
-                  fmt::format("\"{}\" is not a duration from {} to {}{}", text,
-                              config::render_duration(range.min),
-                              config::render_duration(range.max),
-                              wait ? ""
-                                   : " (write " + config::advise_duration(text)
-                                         + ")")};
+                  name, fmt::format("\"{}\" is not a duration from {} to {}{}",
+                                    text, config::render_duration(range.min),
+                                    config::render_duration(range.max),
+                                    wait ? "" : " (write " + advice + ")")};
+            }
             into = *wait;
           },
           description)

@@ -82,16 +82,23 @@ std::optional<std::int64_t> guess_amount(std::string_view text,
 
 } // namespace
 
-std::string advise_duration(const value& given) {
+std::string advise_duration(const value& given, std::chrono::milliseconds low,
+                            std::chrono::milliseconds high) {
   const auto text = text_of(given);
-  const auto amount = guess_amount(text, duration_names);
-  if (!amount)
-    return R"("250ms", "5s", "2h")";
+  const auto guess = [&](const std::string& from) {
+    const auto ms = guess_amount(from, duration_names);
+    return ms && *ms >= low.count() && *ms <= high.count() ? ms : std::nullopt;
+  };
   const auto quoted = [](std::int64_t ms) {
     return '"' + render_duration(std::chrono::milliseconds{ms}) + '"';
   };
+  auto amount = guess(text);
+  if (!amount && is_whole_number(text))
+    amount = guess(text + "ms");
+  if (!amount)
+    return quoted(low.count()) + " to " + quoted(high.count());
   if (text.ends_with('M'))
-    if (const auto months = guess_amount(text + "onths", duration_names))
+    if (const auto months = guess(text + "onths"))
       return fmt::format("{} for minutes or {} for months", quoted(*amount),
                          quoted(*months));
   return quoted(*amount);

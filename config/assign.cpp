@@ -170,7 +170,7 @@ result set(const duration_field& to, const value& given) {
   const auto wait = text ? parse_any_duration(*text) : std::nullopt;
   if (!wait)
     return wrong(fmt::format("{} is not a duration (write {})", describe(given),
-                             advise_duration(given)));
+                             advise_duration(given, to.low, to.high)));
   if (*wait < to.low || *wait > to.high)
     return wrong(fmt::format("{} is out of range ({} to {})", *text,
                              render_duration(to.low),
@@ -194,8 +194,9 @@ result set(const durations_field& to, const value& given) {
       return complaint{fmt::format("{} {}", describe(one), what), all.size()};
     };
     if (!wait)
-      return fault(fmt::format("is not a duration (write {})",
-                               advise_duration(as_value(one))));
+      return fault(
+          fmt::format("is not a duration (write {})",
+                      advise_duration(as_value(one), to.low, to.high)));
     if (*wait < to.low || *wait > to.high)
       return fault(fmt::format("is out of range ({} to {})",
                                render_duration(to.low),

@@ -4,18 +4,30 @@
 
 namespace postrider::config {
 
+using namespace std::chrono_literals;
+
 TEST(ConfigAdvice, GuessesTheDurationThatWasMeant) {
-  EXPECT_EQ(advise_duration("5 minutes"), "\"5m\"");
-  EXPECT_EQ(advise_duration("5min"), "\"5m\"");
-  EXPECT_EQ(advise_duration("250 ms"), "\"250ms\"");
-  EXPECT_EQ(advise_duration("2 Hours"), "\"2h\"");
-  EXPECT_EQ(advise_duration("30 sec"), "\"30s\"");
-  EXPECT_EQ(advise_duration(std::int64_t{15}), "\"15s\"");
-  EXPECT_EQ(advise_duration("1M"), R"("1m" for minutes or "30d" for months)");
-  EXPECT_EQ(advise_duration("6 months"), R"("180d")");
-  EXPECT_EQ(advise_duration("1y"), R"("365d")");
-  EXPECT_EQ(advise_duration("soon"), "\"250ms\", \"5s\", \"2h\"");
-  EXPECT_EQ(advise_duration(std::int64_t{-1}), "\"250ms\", \"5s\", \"2h\"");
+  const auto advise = [](const value& given) {
+    return advise_duration(given, 1ms, std::chrono::days{400});
+  };
+  EXPECT_EQ(advise("5 minutes"), "\"5m\"");
+  EXPECT_EQ(advise("5min"), "\"5m\"");
+  EXPECT_EQ(advise("250 ms"), "\"250ms\"");
+  EXPECT_EQ(advise("2 Hours"), "\"2h\"");
+  EXPECT_EQ(advise("30 sec"), "\"30s\"");
+  EXPECT_EQ(advise(std::int64_t{15}), "\"15s\"");
+  EXPECT_EQ(advise("1M"), R"("1m" for minutes or "30d" for months)");
+  EXPECT_EQ(advise("6 months"), R"("180d")");
+  EXPECT_EQ(advise("1y"), R"("365d")");
+  EXPECT_EQ(advise("soon"), R"("1ms" to "400d")");
+  EXPECT_EQ(advise(std::int64_t{-1}), R"("1ms" to "400d")");
+}
+
+TEST(ConfigAdvice, SuggestsOnlyDurationsInRange) {
+  EXPECT_EQ(advise_duration("15", 0ms, 100ms), R"("15ms")");
+  EXPECT_EQ(advise_duration("1M", 1s, 1h), R"("1m")");
+  for (const auto* text : {"500", "2 secs", "off", ""})
+    EXPECT_EQ(advise_duration(text, 1ms, 100ms), R"("1ms" to "100ms")") << text;
 }
 
 TEST(ConfigAdvice, GuessesTheSizeThatWasMeant) {
