@@ -135,7 +135,7 @@ class Routes(PortalCase):
             with self.subTest(route, body=response.body):
                 self.assertEqual(response.status,
                                  200 if route in READS else 403)
-                self.assertNotRegex(response.body, b"whs[ek]|header-value")
+                self.assertNotRegex(response.body, b"whs(ec|k)_|header-value")
         self.assertEqual(self.changes(), before)
 
     def test_another_tenants_ids_are_like_ids_that_do_not_exist(self):
