@@ -1,5 +1,8 @@
 """How losses are announced that no incident covers."""
 import unittest
+from contextlib import closing
+
+import psycopg2
 
 from harness import poll
 from mail_case import MailCase
@@ -99,10 +102,14 @@ class Missed(MailCase):
         api, _ = self.enterContext(self.node(
             None, "health.degraded_after=1000", *SHORT_OUTAGES))
         self.tenant(api, "acme")
-        self.failing(api, "acme", "silent")
-        for uid in ("ended", "sporadic"):
-            self.short_outage(api, "acme", uid, 1)
+        for uid in ("silent", "ended", "sporadic"):
+            self.failing(api, "acme", uid)
         poll(lambda: len(self.sql("table postrider.incident")) == 3)
+        # Stops the scan, which clears a problem 15 s after a repaired loss.
+        scanner = self.enterContext(closing(psycopg2.connect(self.db)))
+        scanner.cursor().execute("select pg_advisory_lock(7305452116)")
+        for uid in ("ended", "sporadic"):
+            self.lose(api, "acme", uid, 0)
         # An hour passes, in which only one of them fails again.
         self.sql("""
             update postrider.incident i
