@@ -69,12 +69,13 @@ def skip_documented_delays(tenant):
                 and (one.event in seen.expired_payloads
                      or (event := seen.events.get(one.event))
                      and (event.expires_at or event.is_old))}
-    sql(tenant.cluster.db, """
-        update postrider.missed_scan set rested_at = now();
-        update postrider.missed m set due_at = least(due_at, now())
-        from postrider.endpoint e where e.id = m.endpoint
-          and postrider.endpoint_public_id(e.public_id) = any(%s)""",
-        list(outdated))
+    with tenant.cluster.database.in_use():
+        sql(tenant.cluster.db, """
+            update postrider.missed_scan set rested_at = now();
+            update postrider.missed m set due_at = least(due_at, now())
+            from postrider.endpoint e where e.id = m.endpoint
+              and postrider.endpoint_public_id(e.public_id) = any(%s)""",
+            list(outdated))
 
 
 def await_counts(tenant, expected):
