@@ -7,7 +7,7 @@ import psycopg2
 
 from fixtures import PUBLISH, endpoint, installed, transaction, value
 from harness import node, poll, receiver, sql
-from old_history import DAYS, add_history, pages
+from old_history import DAYS, add_history, finish_indexing, pages
 
 NOW = datetime.now(timezone.utc)
 INDEX = "select block, day from postrider.attempt_block order by 1, 2"
@@ -25,8 +25,7 @@ STATUSES = """
 
 
 def build_index(db, most=1000):
-    while value(db, "select postrider.index_attempts(%s)", most):
-        pass
+    finish_indexing(db, f"index_attempts({most})")
 
 
 def closed_days(db, query):

@@ -4,7 +4,7 @@ from contextlib import ExitStack, closing
 
 from fixtures import installed, transaction, value
 from harness import node, poll, poll_equal, receiver, sql
-from old_history import DAYS, add_history, pages
+from old_history import DAYS, add_history, finish_indexing, pages
 
 TRAITS = """select scope, trait, days * datemultirange(daterange(null, %s))
             from postrider.day_trait
@@ -50,8 +50,7 @@ def add_dead_letter(db, tenant, ago, status=418, type="rare.one"):
 
 
 def index_events(db):
-    while value(db, "select postrider.index_events()"):
-        pass
+    finish_indexing(db, "index_events()")
 
 
 def index_attempts_again(db):
@@ -59,8 +58,7 @@ def index_attempts_again(db):
         truncate postrider.day_trait;
         update postrider.attempt_index
         set days = daterange(null, postrider.utc_day() - %s)""", DAYS + 1)
-    while value(db, "select postrider.index_attempts(1)"):
-        pass
+    finish_indexing(db, "index_attempts(1)")
     index_events(db)
 
 
@@ -163,15 +161,19 @@ class Lists(unittest.TestCase):
     def test_a_day_of_events_that_was_replaced_is_read_again(self):
         self.add_endpoint("after")
         day = value(self.db, "select postrider.utc_day() - 8")
-        sql(self.db, f"""
+        indexed = f"""select is_indexed from postrider.event_days()
+                      where day = '{day}'"""
+        self.assertFalse(value(self.db, f"""
             select postrider.begin_day_copy('{day}');
             insert into postrider.copy_of_event_{day:%Y%m%d}
               table postrider.event_{day:%Y%m%d};
             select postrider.swap_day_copy(
-              '{day}', postrider.day_copy_state('{day}'), '')""")
+              '{day}', postrider.day_copy_state('{day}'), '');
+            {indexed}"""))
         add_dead_letter(self.db, "after", 8, 508, "after.one")
         self.assertEqual(len(self.rows("events?tenant=after")), 1)
-        self.assertTrue(value(self.db, "select postrider.index_events()"))
+        index_events(self.db)
+        self.assertTrue(value(self.db, indexed))
         self.assertEqual(len(self.rows("events?tenant=after")), 1)
 
     def test_days_without_matches_are_not_locked(self):

@@ -60,6 +60,16 @@ def add_history(db, api, url):
     return endpoints
 
 
+def finish_indexing(db, step):
+    """Repeats a step of the index job until nothing is left to do.
+
+    A step also returns false while a node runs one, so this waits for its lock.
+    """
+    while sql(db, f"""select from postrider.attempt_index for update;
+                      select postrider.{step}""")[0][0]:
+        pass
+
+
 def pages(api, path):
     rows, cursor = [], ""
     while cursor is not None:
