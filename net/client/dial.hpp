@@ -5,7 +5,6 @@
 #include "core/limits/tenant_workers.hpp"
 #include "net/client/dns/resolver.hpp"
 #include "net/client/route.hpp"
-#include "net/client/tls/handshake_budget.hpp"
 #include "net/client/transport.hpp"
 #include "net/client/tunnel.hpp"
 #include "net/client_meters.hpp"
@@ -29,7 +28,6 @@ struct dial_tools {
   http_client_settings settings;
   http_client_meters& meters;
   tenant_workers& workers;
-  handshake_budget& budget;
 };
 
 struct dial_result {
@@ -53,9 +51,7 @@ struct dial_result {
 /// The peer and our key decide what a step of the handshake costs, so each runs
 /// on the tenants' workers. That time is not the peer's: it extends the
 /// deadline, by up to `max_excused`. If a step has not started after
-/// `max_queued`, the dial ends as `cancelled`. A resumed TLS 1.3 handshake has
-/// a small, fixed cost, so it runs on the loop while the `handshake_budget`
-/// lasts, which saves four thread switches.
+/// `max_queued`, the dial ends as `cancelled`.
 class dial : public std::enable_shared_from_this<dial> {
 public:
   using callback = std::function<void(dial_result)>;
@@ -119,8 +115,6 @@ private:
   void reached();
   void begin_tls();
   void shake();
-  void compute_step_here();
-  void queue_step();
   void compute_step() noexcept;
   void step_computed();
   bool withdraw_step();

@@ -7,21 +7,9 @@
 #include <boost/asio/post.hpp>
 
 #include <algorithm>
-#include <ctime>
 #include <utility>
 
 namespace postrider::net::client {
-
-namespace {
-
-std::chrono::nanoseconds cpu_time_of_thread() {
-  timespec time{};
-  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time);
-  return std::chrono::seconds{time.tv_sec}
-         + std::chrono::nanoseconds{time.tv_nsec};
-}
-
-} // namespace
 
 void dial::begin_tls() {
   auto tls = tools_.settings->tls.connect(
@@ -42,21 +30,6 @@ void dial::shake() {
   queued_at_ = steady::now();
   step_.link.emplace(std::move(*result_.link));
   result_.link.reset();
-  if (offered_session_ && tools_.budget.allows(peer_.tenant, queued_at_)
-      && step_.link->bound_next_step())
-    compute_step_here();
-  else
-    queue_step();
-}
-
-void dial::compute_step_here() {
-  const auto before = cpu_time_of_thread();
-  compute_step();
-  tools_.budget.charge(peer_.tenant, cpu_time_of_thread() - before);
-  step_computed();
-}
-
-void dial::queue_step() {
   // The loop outlasts the step, and the dial is released only on the loop.
   auto job = [self = shared_from_this(),
               running = boost::asio::make_work_guard(tools_.io)]() mutable {
@@ -73,7 +46,7 @@ void dial::queue_step() {
   fail(attempt_error::local_resources, "cannot start a thread");
 }
 
-/// Only the thread that runs a step has OpenSSL's reason for its failure.
+/// On a worker's thread, which alone has OpenSSL's reason for a failure.
 void dial::compute_step() noexcept {
   try {
     step_.state = step_.link->handshake();

@@ -115,12 +115,9 @@ pool::open_stream(const url& where, std::shared_ptr<const endpoint_extras> as,
   if (stopped_)
     return nullptr;
   keep_time();
-  return streams_.open(tools(), where, std::move(as), steady::now() + timeout,
+  return streams_.open({io_, names_, settings_, *meters_, *workers_}, where,
+                       std::move(as), steady::now() + timeout,
                        std::move(handler));
-}
-
-dial_tools pool::tools() {
-  return {io_, names_, settings_, *meters_, *workers_, handshake_budget_};
 }
 
 void pool::begin_dial(exchange_ptr work) {
@@ -129,7 +126,8 @@ void pool::begin_dial(exchange_ptr work) {
       std::min(work->deadline, steady::now() + request.connect_timeout);
   const auto which = dials_.insert(dials_.end(), dialling{});
   which->connecting = std::make_shared<dial>(
-      tools(), request.target, request.extras, deadline,
+      dial_tools{io_, names_, settings_, *meters_, *workers_}, request.target,
+      request.extras, deadline,
       [this, which](dial_result result) { dialled(which, std::move(result)); },
       dial_peer{request.tenant, request.http2});
   if (request.http2) {

@@ -104,7 +104,6 @@ private:
   bool serve(exchange_ptr& work);
   void serve_waiting();
   bool reuse(exchange_ptr& work);
-  dial_tools tools();
   void begin_dial(exchange_ptr work);
   dialling take_dial(dial_position which);
   void dialled(dial_position which, dial_result result);
@@ -148,7 +147,6 @@ private:
   http_client_settings settings_;
   const std::shared_ptr<tenant_workers> workers_;
   const std::shared_ptr<http_client_meters> meters_;
-  handshake_budget handshake_budget_;
   resolver names_;
   std::vector<char> scratch_;
   readiness ready_;

@@ -1,11 +1,8 @@
 #include "net/client/transport.hpp"
 
 #include "net/client/tls/late_authentication.hpp"
-#include "net/client/tls/server_hello.hpp"
 #include "net/client/tls/tls_state.hpp"
 
-#include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <sys/socket.h>
@@ -13,7 +10,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <limits>
 
@@ -67,7 +63,6 @@ transport::outcome transport::of_tls(int result) {
 transport::state transport::handshake() {
   clear_tls_errors();
   const auto result = of_tls(SSL_do_handshake(tls_.get())).what;
-  state_of(tls_.get()).reads_left.reset();
   auto& resumption = state_of(tls_.get()).resumption;
   if (resumption && result != state::want_read && result != state::want_write)
     resumption->conclude(result == state::done && resumed());
@@ -76,32 +71,6 @@ transport::state transport::handshake() {
       && BIO_number_read(SSL_get_rbio(tls_.get())) == 0)
     SSL_free_buffers(tls_.get());
   return result;
-}
-
-bool transport::bound_next_step() {
-  auto* socket = SSL_get_rbio(tls_.get());
-  auto& reads_left = state_of(tls_.get()).reads_left;
-  if (BIO_number_written(socket) == 0) {
-    reads_left = 0;
-    return true;
-  }
-  if (BIO_number_read(socket) > 0)
-    return false;
-  // Enough for a ServerHello with a post-quantum key share.
-  std::array<char, 2048> first; // NOLINT(*-member-init)
-  const auto size = recv(handle_, first.data(), first.size(), MSG_PEEK);
-  if (size <= 0
-      || !accepts_ticket({first.data(), static_cast<std::size_t>(size)}))
-    return false;
-  reads_left = 1;
-  cork(true);
-  return true;
-}
-
-void transport::cork(bool on) {
-  const int value = on ? 1 : 0;
-  if (std::exchange(corked_, on) != on)
-    ::setsockopt(handle_, IPPROTO_TCP, TCP_CORK, &value, sizeof value);
 }
 
 bool transport::resumed() const {
@@ -205,11 +174,8 @@ transport::outcome transport::write_tls(std::string_view bytes) {
 
 transport::outcome transport::write(std::string_view head,
                                     std::string_view body) {
-  if (tls_) {
-    const auto wrote = write_tls(head.empty() ? body : head);
-    cork(false);
-    return wrote;
-  }
+  if (tls_)
+    return write_tls(head.empty() ? body : head);
   iovec slices[]{slice(head), slice(body)};
   msghdr message{};
   message.msg_iov = slices;

@@ -47,7 +47,6 @@ public:
       : socket_{std::move(other.socket_)},
         handle_{std::exchange(other.handle_, -1)},
         late_{std::move(other.late_)},
-        corked_{other.corked_},
         tls_{std::move(other.tls_)} {}
   ~transport();
 
@@ -55,10 +54,6 @@ public:
   void secure(ssl_ptr tls) { tls_ = std::move(tls); }
   bool secured() const { return tls_ != nullptr; }
   state handshake();
-  /// For a handshake that offers a session: true if the peer cannot make the
-  /// next step expensive, which then reads the socket at most once. The last
-  /// step's output waits for the first `write`, so both fit in one packet.
-  bool bound_next_step();
   /// After the handshake: the peer has selected this ALPN protocol.
   bool negotiated(std::string_view protocol) const {
     return tls_ && selected_protocol(tls_.get()) == protocol;
@@ -99,14 +94,12 @@ public:
 private:
   outcome of_tls(int result);
   bool answering() const;
-  void cork(bool on);
   outcome write_tls(std::string_view bytes);
 
   tcp_socket socket_; ///< not open when it was taken over
   int handle_;        ///< -1: closed
   std::shared_ptr<late_authentication> late_; ///< mostly null
   std::size_t unflushed_ = 0; ///< of a `write` whose record `late_` still has
-  bool corked_ = false;
   ssl_ptr tls_;
 };
 

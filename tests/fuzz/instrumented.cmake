@@ -102,7 +102,6 @@ set(sources
   net/client/http1/request_head.cpp
   net/client/proxy_refusal.cpp
   net/client/tunnel.cpp
-  net/client/tls/server_hello.cpp
   net/server/chunk_rules.cpp
   net/server/head_rules.cpp
   net/server/request_reader.cpp

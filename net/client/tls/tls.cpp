@@ -148,13 +148,9 @@ void on_protocol_step(const SSL* tls, int where, int alert) noexcept {
 
 long on_socket_call(BIO* socket, int call, const char*, std::size_t wanted, int,
                     long, int result, std::size_t* got) noexcept {
-  auto& state = *reinterpret_cast<tls_state*>(BIO_get_callback_arg(socket));
-  if (call == BIO_CB_READ && state.reads_left && --*state.reads_left < 0) {
-    BIO_set_retry_read(socket);
-    return -1;
-  }
   if (call != (BIO_CB_READ | BIO_CB_RETURN))
     return result;
+  auto& state = *reinterpret_cast<tls_state*>(BIO_get_callback_arg(socket));
   state.socket_empty =
       result > 0 ? *got < wanted : BIO_should_retry(socket) != 0;
   if (state.late_steps <= max_late_steps)

@@ -28,9 +28,6 @@ struct tls_state {
   std::shared_ptr<const void> counted; ///< see `tls_context::open_connections`
   int late_steps = 0;                  ///< of the protocol, after the handshake
   late_request_rule late_request = late_request_rule::refuse;
-  /// Limits how often one step of the handshake reads the socket.
-  /// OpenSSL would skip HelloRequest messages for as long as they keep coming.
-  std::optional<int> reads_left;
   bool established = false;
   bool offered_late_authentication = false;
   bool wrote_since_late_answer = false;
