@@ -15,9 +15,9 @@ TRUE_INDEX = """
     select distinct delivery >> 12, (at at time zone 'UTC')::date
     from postrider.any_attempt order by 1, 2"""
 FORGET = """
-    truncate postrider.attempt_block, postrider.attempt_day;
     update postrider.attempt_index set next_block = 0,
-      days = daterange(null, postrider.utc_day() - %s)"""
+      days = daterange(null, postrider.utc_day() - %s);
+    truncate postrider.attempt_block, postrider.attempt_day"""
 STATUSES = """
     set jit = off;
     select s.* from postrider.delivery_status as listed,

@@ -55,9 +55,9 @@ def index_events(db):
 
 def index_attempts_again(db):
     sql(db, """
-        truncate postrider.day_trait;
         update postrider.attempt_index
-        set days = daterange(null, postrider.utc_day() - %s)""", DAYS + 1)
+        set days = daterange(null, postrider.utc_day() - %s);
+        truncate postrider.day_trait""", DAYS + 1)
     finish_indexing(db, "index_attempts(1)")
     index_events(db)
 
