@@ -19,6 +19,24 @@ type Raw struct {
 	ContentType string // application/json if empty
 }
 
+// WithLifetime is a payload that is erased early. Pass it as an [Event]'s Payload.
+type WithLifetime struct {
+	Payload  any
+	Lifetime string // "delivered", or a duration such as "7d"
+}
+
+// MarshalJSON fails, since the lifetime would be sent as data and not applied.
+func (WithLifetime) MarshalJSON() ([]byte, error) {
+	return nil, errors.New("WithLifetime must be the Payload itself, not a pointer or a part")
+}
+
+func (e Event) splitPayload() (payload any, lifetime string) {
+	if wrapped, ok := e.Payload.(WithLifetime); ok {
+		return wrapped.Payload, wrapped.Lifetime
+	}
+	return e.Payload, ""
+}
+
 // Event is what to publish. Apart from Payload, a field with its zero value is not sent.
 type Event struct {
 	// Tenant may be empty only over HTTP, with a tenant's API key.
@@ -39,8 +57,6 @@ type Event struct {
 	OccurredAt    time.Time
 	DeliverAt     time.Time
 	ExpiresAt     time.Time
-	// PayloadLifetime is "delivered", or a duration such as "7d".
-	PayloadLifetime string
 }
 
 // Published describes a stored event.
@@ -99,7 +115,8 @@ func (e Event) encode() (map[string]any, error) {
 	if e.Type == "" {
 		return nil, invalid("type is required")
 	}
-	raw, err := serialize(e.Payload)
+	payload, lifetime := e.splitPayload()
+	raw, err := serialize(payload)
 	if err != nil {
 		return nil, err
 	}
@@ -118,7 +135,7 @@ func (e Event) encode() (map[string]any, error) {
 		"occurred_at":      formatTime(e.OccurredAt),
 		"deliver_at":       formatTime(e.DeliverAt),
 		"expires_at":       formatTime(e.ExpiresAt),
-		"payload_lifetime": e.PayloadLifetime,
+		"payload_lifetime": lifetime,
 	} {
 		if value != "" {
 			fields[field] = value

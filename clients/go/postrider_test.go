@@ -16,6 +16,8 @@ func TestRefusesWhatEncodingWouldChange(t *testing.T) {
 	for _, event := range []Event{
 		{Type: "a", Payload: []byte("{}")},
 		{Type: "a", Payload: &Raw{Data: []byte("{}")}},
+		{Type: "a", Payload: &WithLifetime{1, "7d"}},
+		{Type: "a", Payload: []any{WithLifetime{1, "7d"}}},
 		{Type: "a", OrderingKey: "\xff"},
 	} {
 		if _, err := event.encode(); !errors.Is(err, ErrInput) {

@@ -18,6 +18,11 @@ type Delivery struct {
 	ID      string
 	Body    []byte
 	Payload []byte
+}
+
+// TypedDelivery is a [Delivery] with its event's type.
+type TypedDelivery struct {
+	Delivery
 	// Type is the event's type, or empty if the request does not have it. Outside
 	// a batch it comes from a header that the signature does not cover.
 	Type string
@@ -26,6 +31,19 @@ type Delivery struct {
 // Verify returns the request's deliveries, in order, if any of the secrets signed it.
 // Its timestamp must be within five minutes of the clock.
 func Verify(secrets []string, headers http.Header, body []byte) ([]Delivery, error) {
+	typed, err := VerifyTyped(secrets, headers, body)
+	if err != nil {
+		return nil, err
+	}
+	deliveries := make([]Delivery, len(typed))
+	for i, item := range typed {
+		deliveries[i] = item.Delivery
+	}
+	return deliveries, nil
+}
+
+// VerifyTyped is like [Verify], and also returns each event's type.
+func VerifyTyped(secrets []string, headers http.Header, body []byte) ([]TypedDelivery, error) {
 	if len(secrets) == 0 {
 		return nil, invalid("a secret is required")
 	}
@@ -44,7 +62,7 @@ func Verify(secrets []string, headers http.Header, body []byte) ([]Delivery, err
 	}
 	// The id is signed. Content-Type and X-Postrider-Batch-Size are not.
 	if id := headers.Get(standardwebhooks.HeaderWebhookID); !strings.HasPrefix(id, "bat_") {
-		return []Delivery{{id, body, body, headerType(headers)}}, nil
+		return []TypedDelivery{{Delivery{id, body, body}, headerType(headers)}}, nil
 	}
 	deliveries, err := unpack(body)
 	if err != nil {
@@ -100,7 +118,7 @@ func (item batchItem) payload() ([]byte, error) {
 	return []byte(text), err
 }
 
-func unpack(body []byte) ([]Delivery, error) {
+func unpack(body []byte) ([]TypedDelivery, error) {
 	var texts []json.RawMessage
 	if err := json.Unmarshal(body, &texts); err != nil {
 		return nil, err
@@ -108,7 +126,7 @@ func unpack(body []byte) ([]Delivery, error) {
 	if texts == nil {
 		return nil, errors.New("expected an array")
 	}
-	deliveries := make([]Delivery, len(texts))
+	deliveries := make([]TypedDelivery, len(texts))
 	for i, text := range texts {
 		var item batchItem
 		if err := json.Unmarshal(text, &item); err != nil {
@@ -128,7 +146,7 @@ func unpack(body []byte) ([]Delivery, error) {
 		if eventType == "" {
 			eventType, _ = item.Type.(string)
 		}
-		deliveries[i] = Delivery{item.ID, text, payload, eventType}
+		deliveries[i] = TypedDelivery{Delivery{item.ID, text, payload}, eventType}
 	}
 	return deliveries, nil
 }

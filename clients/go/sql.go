@@ -86,8 +86,8 @@ func Publish(ctx context.Context, tx Tx, event Event) (result Published, err err
 		function = "publish_to"
 	}
 	call := fmt.Sprintf("postrider.%s(%s)", function, strings.Join(arguments, ", "))
-	if event.PayloadLifetime != "" {
-		values = append(values, event.PayloadLifetime)
+	if _, lifetime := event.splitPayload(); lifetime != "" {
+		values = append(values, lifetime)
 		call = fmt.Sprintf(withLifetime, len(values), call)
 	}
 	query := "select event::text, duplicate, deliveries from " + call + " as result"

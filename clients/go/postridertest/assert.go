@@ -36,6 +36,10 @@ func AssertPublished(t TB, db DB, want postrider.Event) Recorded {
 }
 
 func find(db DB, want postrider.Event) (Recorded, error) {
+	var lifetime string
+	if wrapped, ok := want.Payload.(postrider.WithLifetime); ok {
+		want.Payload, lifetime = wrapped.Payload, wrapped.Lifetime
+	}
 	body, isRaw, err := bodyOf(want.Payload)
 	if err != nil {
 		return Recorded{}, fmt.Errorf("%w: payload: %w", postrider.ErrInput, err)
@@ -51,13 +55,14 @@ func find(db DB, want postrider.Event) (Recorded, error) {
 	}
 	for _, event := range events {
 		if hasFields(event.Event, want, names) &&
+			(lifetime == "" || event.PayloadLifetime == lifetime) &&
 			(want.Payload == nil || hasPayload(event, body, isRaw)) {
 			return event, nil
 		}
-		listing += "\n  " + describe(event.Event, names, event.Body)
+		listing += "\n  " + describe(event.Event, names, event.PayloadLifetime, event.Body)
 	}
 	return Recorded{}, fmt.Errorf("no event matches %s\n%s",
-		describe(want, names, body), listing)
+		describe(want, names, lifetime, body), listing)
 }
 
 func bodyOf(payload any) (body []byte, isRaw bool, err error) {
@@ -134,7 +139,7 @@ func sameJSON(a, b any) bool {
 	return a == b
 }
 
-func describe(event postrider.Event, names []string, body []byte) string {
+func describe(event postrider.Event, names []string, lifetime string, body []byte) string {
 	parts := []string{event.Type}
 	if event.Tenant != "" {
 		parts = append(parts, "Tenant="+event.Tenant)
@@ -143,6 +148,9 @@ func describe(event postrider.Event, names []string, body []byte) string {
 		if name != "Type" && name != "Tenant" {
 			parts = append(parts, fmt.Sprintf("%s=%v", name, fieldOf(event, name)))
 		}
+	}
+	if lifetime != "" {
+		parts = append(parts, "Lifetime="+lifetime)
 	}
 	if len(body) > 500 {
 		body = append(body[:500:500], "..."...)

@@ -32,11 +32,12 @@ func TestAnyFieldCanBeExpected(t *testing.T) {
 	at := time.Date(2030, 1, 2, 4, 4, 5, 6789, time.FixedZone("", 3600))
 	AssertPublished(t, db, postrider.Event{
 		Type: "a", EndpointIDs: []string{"b", "a", "b"}, DeliverAt: at,
-		Headers: map[string]string{"A": "b"}, PayloadLifetime: "7d",
-		Payload: struct{ N int }{1}})
+		Headers: map[string]string{"A": "b"},
+		Payload: postrider.WithLifetime{Payload: struct{ N int }{1}, Lifetime: "7d"}})
 	for _, want := range []postrider.Event{
 		{EndpointIDs: []string{"a"}}, {DeliverAt: at.Add(time.Microsecond)},
-		{ExpiresAt: at}, {Headers: map[string]string{}}, {PayloadLifetime: "1d"},
+		{ExpiresAt: at}, {Headers: map[string]string{}},
+		{Payload: postrider.WithLifetime{Lifetime: "1d"}},
 		{Payload: struct{ N int }{2}},
 	} {
 		if _, err := find(db, want); err == nil {

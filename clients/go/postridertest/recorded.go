@@ -13,29 +13,29 @@ import (
 // numbers as [json.Number], or nil for another content type.
 type Recorded struct {
 	postrider.Event
-	ID          string
-	ContentType string
-	Body        []byte
+	ID              string
+	ContentType     string
+	Body            []byte
+	PayloadLifetime string
 }
 
 // eventFields is postrider.Event with the names that the schema gives it.
 type eventFields struct {
-	Tenant          string
-	Type            string
-	Payload         any
-	Key             string
-	Kind            string
-	EndpointIDs     []string `json:"endpoint_ids"`
-	OrderingKey     string   `json:"ordering_key"`
-	Headers         map[string]string
-	CorrelationID   string `json:"correlation_id"`
-	Producer        string
-	SchemaVersion   string `json:"schema_version"`
-	Traceparent     string
-	OccurredAt      time.Time `json:"occurred_at"`
-	DeliverAt       time.Time `json:"deliver_at"`
-	ExpiresAt       time.Time `json:"expires_at"`
-	PayloadLifetime string    `json:"payload_lifetime"`
+	Tenant        string
+	Type          string
+	Payload       any
+	Key           string
+	Kind          string
+	EndpointIDs   []string `json:"endpoint_ids"`
+	OrderingKey   string   `json:"ordering_key"`
+	Headers       map[string]string
+	CorrelationID string `json:"correlation_id"`
+	Producer      string
+	SchemaVersion string `json:"schema_version"`
+	Traceparent   string
+	OccurredAt    time.Time `json:"occurred_at"`
+	DeliverAt     time.Time `json:"deliver_at"`
+	ExpiresAt     time.Time `json:"expires_at"`
 }
 
 func decode(body []byte) (value any, ok bool) {
@@ -51,6 +51,7 @@ func parse(text string) ([]Recorded, error) {
 		ID          string
 		ContentType string `json:"content_type"`
 		Body        []byte `json:"payload_base64"`
+		Lifetime    string `json:"payload_lifetime"`
 	}
 	if err := json.Unmarshal([]byte(text), &rows); err != nil {
 		return nil, err
@@ -61,7 +62,8 @@ func parse(text string) ([]Recorded, error) {
 			row.Payload, _ = decode(row.Body)
 		}
 		events[i] = Recorded{
-			postrider.Event(row.eventFields), row.ID, row.ContentType, row.Body}
+			postrider.Event(row.eventFields), row.ID, row.ContentType, row.Body,
+			row.Lifetime}
 	}
 	return events, nil
 }

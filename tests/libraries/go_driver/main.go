@@ -176,7 +176,7 @@ func verify(r request) (any, error) {
 	for name, value := range r.Headers {
 		headers.Set(name, value)
 	}
-	deliveries, err := postrider.Verify(r.Secrets, headers, r.Body)
+	deliveries, err := postrider.VerifyTyped(r.Secrets, headers, r.Body)
 	results, encode := []object{}, base64.StdEncoding.EncodeToString
 	for _, item := range deliveries {
 		results = append(results, object{

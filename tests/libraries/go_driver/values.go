@@ -63,6 +63,9 @@ func textOf(value any) string {
 
 func eventOf(fields object) (event postrider.Event) {
 	for name, value := range fields {
+		if name == "payload_lifetime" {
+			continue
+		}
 		field := reflect.ValueOf(&event).Elem().FieldByNameFunc(func(field string) bool {
 			return strings.EqualFold(field, strings.ReplaceAll(name, "_", ""))
 		})
@@ -84,6 +87,9 @@ func eventOf(fields object) (event postrider.Event) {
 				(*target)[header] = textOf(item)
 			}
 		}
+	}
+	if lifetime := textOf(fields["payload_lifetime"]); lifetime != "" {
+		event.Payload = postrider.WithLifetime{Payload: event.Payload, Lifetime: lifetime}
 	}
 	return event
 }
