@@ -18,12 +18,14 @@ namespace postrider::api {
 
 namespace {
 
-std::string read_id_or_key(object_reader& body) {
+std::string read_id_or_key(object_reader& body, key_source* source) {
   const auto id = body.id("id").value_or("");
   body.check_id("id", id);
   const auto key = body.id("key");
   if (!key)
     return key_of_id(id);
+  if (source)
+    *source = key_source::key;
   if (!id.empty())
     body.fail("key", "key_mismatch", "cannot be given together with id");
   else if (!is_key(*key))
@@ -185,7 +187,8 @@ test_event read_sample(const json_value& value, std::size_t max_payload,
 }
 
 new_event read_event(const json_value& value, std::size_t max_payload,
-                     faults& found, std::string_view default_tenant) {
+                     faults& found, std::string_view default_tenant,
+                     key_source* source) {
   new_event event;
   if (value.kind != json_kind::object) {
     found.add("", "wrong_type",
@@ -199,7 +202,7 @@ new_event read_event(const json_value& value, std::size_t max_payload,
   event.type = body.token("type").value_or("");
   if (!event.type.empty() && !is_event_type(event.type))
     body.fail("type", "bad_type", event_type_rule);
-  event.key = read_id_or_key(body);
+  event.key = read_id_or_key(body, source);
   read_payload(body, max_payload, event, found);
   read_content_type(body, event);
   read_kind(body, event);

@@ -11,12 +11,17 @@
 
 namespace postrider::api {
 
+/// Where the key of an event came from: it decides what a conflict is called.
+enum class key_source : std::uint8_t { none, id, key, header };
+
 /// Reads an event out of an API body; what is wrong goes to `found`, with
 /// pointers relative to the event. The payload is the exact bytes of the
 /// `payload` member, or what `payload_base64` decodes to. `key` is the `id` or
-/// `key` field; the fingerprint is left to the caller.
+/// `key` field, which sets `source` if it is the latter. The fingerprint is
+/// left to the caller.
 new_event read_event(const json_value& body, std::size_t max_payload,
-                     faults& found, std::string_view default_tenant = {});
+                     faults& found, std::string_view default_tenant = {},
+                     key_source* source = nullptr);
 
 /// Gives an event that names no `traceparent` that of its request, if it is
 /// one.

@@ -25,6 +25,13 @@ std::vector<header> fields_of(const intake_limits::answer& of) {
                             + ";t=" + std::to_string(of.full_in.count())}};
 }
 
+problem key_conflict(const std::string& field) {
+  return {409,
+          "event_id_conflict",
+          "this " + field + " was used for a different event",
+          {{'/' + field, "event_id_conflict", "belongs to another event"}}};
+}
+
 } // namespace
 
 std::optional<problem> refusal_of(const ingest_result& result,
@@ -38,10 +45,7 @@ std::optional<problem> refusal_of(const ingest_result& result,
     if (source == key_source::header)
       return problem{422, "idempotency_key_reused",
                      "this Idempotency-Key was used for a different event"};
-    return problem{409,
-                   "event_id_conflict",
-                   "this id was used for a different event",
-                   {{"/id", "event_id_conflict", "belongs to another event"}}};
+    return key_conflict(source == key_source::key ? "key" : "id");
   case status::unknown_tenant:
     return unknown_tenant();
   case status::not_one_receiver:

@@ -1,14 +1,12 @@
 #pragma once
 
 #include "api/common/call.hpp"
+#include "api/events/event_body.hpp"
 
 #include <optional>
 #include <string>
 
 namespace postrider::api {
-
-/// Where the key of an event came from: it decides what a conflict is called.
-enum class key_source : std::uint8_t { none, id, header };
 
 /// The refusal that the engine's word on one event amounts to; nothing when
 /// the event is stored.

@@ -24,6 +24,7 @@ using item_text = std::variant<json_value, json_fault>;
 struct batch {
   std::vector<std::optional<problem>> refused; ///< by index
   std::vector<new_event> events;               ///< the others, in order
+  std::vector<key_source> key_sources;         ///< of `events`
 };
 
 bool is_one_value(std::string_view text) {
@@ -116,15 +117,16 @@ void name_event(new_event& event, const call& request, std::size_t index) {
 
 std::optional<problem> read_item(const item_text& text, std::size_t index,
                                  call& request, event_encoding encoding,
-                                 std::vector<new_event>& events) {
+                                 batch& into) {
   if (auto* fault = std::get_if<json_fault>(&text))
     return malformed_json(*fault);
   faults found;
   const auto& value = std::get<json_value>(text);
   const bool native = encoding == event_encoding::native;
+  auto source = key_source::id;
   auto event =
       native ? read_event(value, request.on->options.max_body, found,
-                          request.who.tenant.value_or(""))
+                          request.who.tenant.value_or(""), &source)
              : read_structured_event(value, cloud_context_of(request), found);
   refuse_prefix(event.headers, request.on->options.header_prefix, "/headers",
                 found);
@@ -138,7 +140,8 @@ std::optional<problem> read_item(const item_text& text, std::size_t index,
   if (native && !event.key.empty())
     event.fingerprint = fingerprint_of(event);
   inherit_trace(event, request.request.find("traceparent"));
-  events.push_back(std::move(event));
+  into.events.push_back(std::move(event));
+  into.key_sources.push_back(source);
   return {};
 }
 
@@ -171,8 +174,8 @@ void finish(call& request, const ingest_answer& said, batch items) {
   auto& meters = *request.on->options.meters;
   for (std::size_t i = 0; i < stored.size(); ++i) {
     if (!items.refused[i]) {
-      stored[i] = &said.results[next++];
-      items.refused[i] = refusal_of(*stored[i], key_source::id);
+      stored[i] = &said.results[next];
+      items.refused[i] = refusal_of(*stored[i], items.key_sources[next++]);
     }
     if (items.refused[i]) {
       meters.rejected(items.refused[i]->code);
@@ -203,7 +206,7 @@ void publish_items(call_ptr request, event_encoding encoding) {
   batch read;
   for (const auto& text : texts)
     read.refused.push_back(
-        read_item(text, read.refused.size(), *request, encoding, read.events));
+        read_item(text, read.refused.size(), *request, encoding, read));
   auto events = std::move(read.events);
   std::string{}.swap(request->request.body); // not needed during the commit
   if (events.empty())

@@ -22,7 +22,8 @@ namespace postrider::api {
 namespace {
 
 /// Joins the `Idempotency-Key` header to the event's id: one key space.
-key_source read_key(const call& request, new_event& event, faults& found) {
+key_source read_key(const call& request, new_event& event, key_source field,
+                    faults& found) {
   std::optional<std::string_view> given;
   for (const auto& [name, value] : request.request.headers) {
     if (!same_header_name(name, "idempotency-key"))
@@ -36,15 +37,15 @@ key_source read_key(const call& request, new_event& event, faults& found) {
     given = value;
   }
   if (!given)
-    return event.key.empty() ? key_source::none : key_source::id;
+    return event.key.empty() ? key_source::none : field;
   if (!event.key.empty() && unescaped_key(event.key) != *given) {
     found.add(
-        "/id", "key_mismatch",
+        field == key_source::key ? "/key" : "/id", "key_mismatch",
         "differs from the Idempotency-Key header; provide only one of them");
-    return key_source::id;
+    return field;
   }
   if (!event.key.empty())
-    return key_source::id;
+    return field;
   event.key = *given;
   return key_source::header;
 }
@@ -91,8 +92,10 @@ bool has_spec_version(const json_value& value) {
 }
 
 /// A CloudEvent comes with its fingerprint.
-std::variant<new_event, problem>
-read_one_event(const call& request, event_encoding encoding, faults& found) {
+std::variant<new_event, problem> read_one_event(const call& request,
+                                                event_encoding encoding,
+                                                key_source& field,
+                                                faults& found) {
   const auto& bytes = request.request.body;
   if (encoding == event_encoding::binary)
     return read_binary_event(request.request.headers, bytes,
@@ -106,7 +109,7 @@ read_one_event(const call& request, event_encoding encoding, faults& found) {
   const auto& value = std::get<json_value>(text);
   if (encoding == event_encoding::native) {
     auto event = read_event(value, request.on->options.max_body, found,
-                            request.who.tenant.value_or(""));
+                            request.who.tenant.value_or(""), &field);
     // CloudEvents are often sent as application/json.
     if (found.empty() || !has_spec_version(value))
       return event;
@@ -122,7 +125,8 @@ void post_event(call_ptr request) {
   if (encoding == event_encoding::batch)
     return post_cloud_batch(std::move(request));
   faults found;
-  auto read = read_one_event(*request, encoding, found);
+  auto field = key_source::id;
+  auto read = read_one_event(*request, encoding, field, found);
   if (auto* refused = std::get_if<problem>(&read))
     return answer(*request, std::move(*refused));
   auto& event = std::get<new_event>(read);
@@ -130,7 +134,7 @@ void post_event(call_ptr request) {
                 found);
   const bool is_cloud_event = !event.fingerprint.empty();
   const auto source =
-      is_cloud_event ? key_source::id : read_key(*request, event, found);
+      is_cloud_event ? key_source::id : read_key(*request, event, field, found);
   if (!found.empty())
     return answer(*request, invalid_body(found));
   if (auto refused = refuse_tenant(*request, event.tenant))

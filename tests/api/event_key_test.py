@@ -41,6 +41,23 @@ class EventKey(NodeCase):
         self.assertEqual(self.post(self.event(key=17)).status, 201)
         self.assertEqual(self.post(self.event(id="17")).status, 200)
 
+    def test_a_conflict_points_at_the_field_that_was_sent(self):
+        def pointers(problem):
+            return [one["pointer"] for one in problem["errors"]]
+
+        self.post(self.event(key="taken"))
+        events = {"/id": self.event(id="taken", payload=1),
+                  "/key": self.event(key="taken", payload=1)}
+        for pointer, event in events.items():
+            for header in None, "taken", "other":
+                with self.subTest(pointer=pointer, header=header):
+                    response = self.post(event, idempotency_key=header)
+                    self.assertEqual(pointers(response.json()), [pointer])
+        batch = self.api.call("POST", "/v1/events/batch",
+                              [self.event(type=None), *events.values()])
+        self.assertEqual([pointers(one["problem"]) for one in batch["results"]],
+                         [["/type"], ["/id"], ["/key"]])
+
     def test_a_bad_key_is_named(self):
         for fields in ({"key": "a b"}, {"key": "é"}, {"key": ""}, {"key": 1.5},
                        {"key": "x" * 257}, {"key": "a", "id": "a"}):
