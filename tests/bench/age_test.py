@@ -49,6 +49,18 @@ class AgeTest(unittest.TestCase):
                 re.fullmatch(pattern + r"( \(.*\))?", one["name"])
                 for pattern in known[one["phase"]])], [])
 
+    def test_missed_events_cost_no_more_for_each_dead_letter(self):
+        """Allows a tenfold history 15 times the rows, like other totals."""
+        for start in ("examined as materialized ( select a.delivery,",
+                      "found as materialized ( select min(delivery)",
+                      "found as materialized ( select a.delivery,"):
+            with self.subTest(start):
+                calls = [one for one in self.report["statements"]
+                         if one["name"].startswith(f"tallies: with {start}")]
+                fresh, aged = (max(one[side]["rows"] for one in calls)
+                               for side in ("fresh", "aged"))
+                self.assertLessEqual(aged, 15 * fresh)
+
     def test_retention_finishes_and_no_metric_vanishes(self):
         met = [one["assert"] for one in self.report["asserts"] if one["met"]]
         self.assertIn("retention left nothing expired", met)
