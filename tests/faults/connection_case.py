@@ -108,15 +108,28 @@ class Cluster(unittest.TestCase):
 
     @contextmanager
     def refused(self, node: Node, *names: str) -> Iterator[None]:
-        self.server.sql(f"alter role {node.name} password 'rotated'")
-        try:
+        def terminate() -> None:
             self.server.sql(
                 "select pg_terminate_backend(pid) from pg_stat_activity "
                 "where usename = %s and application_name = any (%s)",
                 node.name,
                 [f"postrider {name}" for name in with_sharers(set(names))])
+
+        # A login that began with the old password gets its name only later.
+        def terminate_latecomers() -> None:
+            while not stop.wait(0.5):
+                terminate()
+
+        stop = threading.Event()
+        watcher = threading.Thread(target=terminate_latecomers)
+        self.server.sql(f"alter role {node.name} password 'rotated'")
+        watcher.start()
+        try:
+            terminate()
             yield
         finally:
+            stop.set()
+            watcher.join()
             self.server.sql(f"alter role {node.name} password 'right'")
 
     def publish(self, number: int) -> None:
