@@ -176,11 +176,15 @@ func verify(r request) (any, error) {
 	for name, value := range r.Headers {
 		headers.Set(name, value)
 	}
-	deliveries, err := postrider.VerifyTyped(r.Secrets, headers, r.Body)
+	deliveries, err := postrider.Verify(r.Secrets, headers, r.Body)
+	typed, typedErr := postrider.VerifyTyped(r.Secrets, headers, r.Body)
+	if len(typed) != len(deliveries) || (err == nil) != (typedErr == nil) {
+		panic("Verify and VerifyTyped disagree")
+	}
 	results, encode := []object{}, base64.StdEncoding.EncodeToString
-	for _, item := range deliveries {
+	for i, item := range deliveries {
 		results = append(results, object{
-			"id": item.ID, "type": orNull(item.Type),
+			"id": item.ID, "type": orNull(typed[i].Type),
 			"body": encode(item.Body), "payload": encode(item.Payload)})
 	}
 	return results, err
